@@ -7,7 +7,7 @@ import { ask } from '../parts/dialog.js';
 import { ago, badge, brief, bytes, count } from '../parts/format.js';
 import { section, table } from '../parts/layout.js';
 import { loopbackNotice } from '../parts/loopback.js';
-import { warningLinks } from '../parts/warning-links.js';
+import { runbookLink, warningLinks } from '../parts/warning-links.js';
 import { html } from '../toolkit.js';
 
 /** @typedef {{ cluster: Cluster, shards: Shard[], history: History, sinks: Sink[], bridges: Bridge[], access?: AccessSettings, errors: string[] }} State */
@@ -92,7 +92,7 @@ function problems({ cluster, shards, sinks, bridges, errors }) {
         (text) => `${node.name}: ${text}`,
       ),
     ),
-    behind ? html`Under-replicated shards: ${behind}. ${warningLinks('CarillonShardBehind')}` : '',
+    behind ? html`Under-replicated shards: ${behind}. ${runbookLink('Under-replicated shards')}` : '',
     ...sinks
       .filter((sink) => sink.state === 'FAILING' || sink.state === 'NOT_CONFIGURED')
       .map((sink) => html`<a href="#/sinks">Sink ${sink.name}</a>: ${sink.problem || 'not writing'}`),

@@ -11,6 +11,9 @@ const PAGES = [
   [/^Carillon(Queue|MessagesDropped|DiskFills|DiskFull)/, 'clients?sort=queue', 'the largest queues'],
 ];
 
+/** @param {string} id a heading of monitoring.md */
+export const runbookLink = (id) => html`<a href=${address('runbook', { id })}>Runbook: ${id}</a>`;
+
 /**
  * Links to a warning's runbook entry, and to the page with its details.
  * @param {string} id
@@ -18,5 +21,5 @@ const PAGES = [
 export function warningLinks(id) {
   if (!id.startsWith('Carillon')) return `Check: ${id}.`;
   const [, page, title] = PAGES.find(([ids]) => ids.test(id)) ?? [];
-  return html`<a href=${address('runbook', { id })}>Runbook: ${id}</a>${page ? html` · <a href="#/${page}">Show ${title}</a>` : ''}`;
+  return html`${runbookLink(id)}${page ? html` · <a href="#/${page}">Show ${title}</a>` : ''}`;
 }

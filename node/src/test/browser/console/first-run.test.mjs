@@ -1,4 +1,4 @@
-// The steps of "Securing a new broker" in docs/console.md, on one node with default settings.
+// Securing a broker and adding a sink in the console, on one node with default settings.
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { Plant } from './plant.mjs';

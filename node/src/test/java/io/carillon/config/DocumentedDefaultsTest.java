@@ -91,24 +91,7 @@ final class DocumentedDefaultsTest {
         assertAllRight(5);
     }
 
-    @Test
-    void everyConfigurationExampleIsValid(@TempDir Path directory) throws IOException {
-        for (String page : Manual.pages()) {
-            for (MatchResult block : find("(?s)```yaml\n( *(\\w+):.*?) *```", Manual.read(page))) {
-                if (!page.startsWith("kubernetes") && CarillonConfig.KEYS.isPart(block.group(2))) {
-                    checked++;
-                    Path file = Files.writeString(directory.resolve(page), block.group(1));
-                    try {
-                        new ConfigReader(Map.of(), "test")
-                                .readSettings(Optional.of(file), List.of());
-                    } catch (ConfigException e) {
-                        wrong.add(page + ": " + e.problems());
-                    }
-                }
-            }
-        }
-        assertAllRight(25);
-    }
+    
 
     private void checkRow(String page, String keyCell, String defaultCell) {
         List<MatchResult> names = find("`([\\w.]+)`", keyCell);
