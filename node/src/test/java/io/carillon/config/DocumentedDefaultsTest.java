@@ -9,8 +9,6 @@ import io.carillon.config.schema.Key;
 import io.carillon.config.schema.Values;
 import io.carillon.docs.Manual;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +16,6 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the manual with the effective configuration of a node without settings. */
 final class DocumentedDefaultsTest {
@@ -90,8 +87,6 @@ final class DocumentedDefaultsTest {
         }
         assertAllRight(5);
     }
-
-    
 
     private void checkRow(String page, String keyCell, String defaultCell) {
         List<MatchResult> names = find("`([\\w.]+)`", keyCell);

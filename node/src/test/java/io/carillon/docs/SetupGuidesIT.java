@@ -1,23 +1,25 @@
 package io.carillon.docs;
 
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.awaitility.Awaitility.await;
-import io.carillon.testing.WithOwnNodes;
-import io.carillon.testing.InstalledProgram;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.carillon.testing.Commands;
+import io.carillon.testing.InstalledProgram;
+import io.carillon.testing.ManagedProcess;
+import io.carillon.testing.WithOwnNodes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.nio.file.Files;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.carillon.testing.ManagedProcess;
-import java.nio.file.Path;
-import java.io.IOException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Follows the manual's guides with the real programs. */
 @Tag("programs")
 @WithOwnNodes
@@ -45,10 +47,12 @@ final class SetupGuidesIT {
         terminal.run(Manual.example("cluster.md", "Create the certificates"));
         List<ManagedProcess> nodes = new ArrayList<>();
         for (int i = 1; i <= 3; i++) {
-            terminal.write(i + ".yaml", Manual.example("cluster.md", "Configure the nodes")
-                    .replace("name: n1", "name: n" + i)
-                    .replace("ind: 10.0.0.1", "ind: 10.0.0." + i)
-                    .replace("/var/lib/carillon", "data" + i));
+            terminal.write(
+                    i + ".yaml",
+                    Manual.example("cluster.md", "Configure the nodes")
+                            .replace("name: n1", "name: n" + i)
+                            .replace("ind: 10.0.0.1", "ind: 10.0.0." + i)
+                            .replace("/var/lib/carillon", "data" + i));
             nodes.add(terminal.startNode(i, "--config " + i + ".yaml"));
         }
         nodes.forEach(node -> node.awaitOutput(READY));
@@ -59,9 +63,17 @@ final class SetupGuidesIT {
         nodes.getFirst().kill9();
         haproxy.awaitOutput("mqtts/n1 is DOWN");
 
-        String subscribe = "mosquitto_sub -h mqtt.example.org -p 8883 --cafile pki/ca.pem -t devices/pump-7/status -C 1 -W 60";
+        String subscribe =
+                "mosquitto_sub -h mqtt.example.org -p 8883 --cafile pki/ca.pem -t devices/pump-7/status -C 1 -W 60";
         // As a device would, it reconnects if the failover is still in progress.
-        await().atMost(ManagedProcess.DEADLINE).untilAsserted(() -> assertEquals("online", terminal.run(subscribe + " -u pump-7 -P \"$(cat pump-7.secret)\"")));
+        await().atMost(ManagedProcess.DEADLINE)
+                .untilAsserted(
+                        () ->
+                                assertEquals(
+                                        "online",
+                                        terminal.run(
+                                                subscribe
+                                                        + " -u pump-7 -P \"$(cat pump-7.secret)\"")));
         String anonymous = terminal.run("! " + subscribe);
         assertTrue(anonymous.contains("not authorised"), anonymous);
     }
@@ -70,22 +82,38 @@ final class SetupGuidesIT {
     void aBrowserConnectsOverWss() throws IOException {
         terminal.run("carillon init mqtt.example.org --dir pki");
         terminal.write("web.yaml", Manual.example("websocket.md", "Configuration"));
-        terminal.startNode(1, "--config web.yaml --set acl.file=pki/acl.yaml --set http.enabled=false").awaitOutput(READY);
+        terminal.startNode(
+                        1, "--config web.yaml --set acl.file=pki/acl.yaml --set http.enabled=false")
+                .awaitOutput(READY);
         terminal.run("echo correct-horse | carillonctl user add ann");
         terminal.write("page.html", Manual.example("websocket.md", "Example"));
-        Files.createSymbolicLink(directory.resolve("node_modules"), BROWSER.resolve("node_modules"));
+        Files.createSymbolicLink(
+                directory.resolve("node_modules"), BROWSER.resolve("node_modules"));
         Path chromium = InstalledProgram.find("chromium-headless-shell", "chromium-headless-shell");
 
-        String shown = Commands.runIn(directory, 180, List.of("node", BROWSER.resolve("manual.mjs").toString(), chromium.toString(), "page.html", "correct-horse"));
+        String shown =
+                Commands.runIn(
+                        directory,
+                        180,
+                        List.of(
+                                "node",
+                                BROWSER.resolve("manual.mjs").toString(),
+                                chromium.toString(),
+                                "page.html",
+                                "correct-horse"));
 
         assertTrue(shown.contains("devices/ann/hello hi"), shown);
     }
 
     @Test
     void retainedMessagesOfflineQueuesAndOnlineStatus() throws IOException {
-        terminal.startNode(1, "--set listeners.tcp.bind=127.0.0.1:1883 --set http.enabled=false").awaitOutput(READY);
-        assertTrue(terminal.run(Manual.example("retained.md", "Example")).startsWith("home/door open\n"));
-        assertTrue(terminal.run(Manual.example("sessions.md", "Offline queues")).endsWith("\nopen"));
+        terminal.startNode(1, "--set listeners.tcp.bind=127.0.0.1:1883 --set http.enabled=false")
+                .awaitOutput(READY);
+        assertTrue(
+                terminal.run(Manual.example("retained.md", "Example"))
+                        .startsWith("home/door open\n"));
+        assertTrue(
+                terminal.run(Manual.example("sessions.md", "Offline queues")).endsWith("\nopen"));
 
         terminal.write("device.py", Manual.example("presence.md", "Status topic"));
         ManagedProcess watcher = terminal.start("exec mosquitto_sub -t 'devices/+/status'");

@@ -1,20 +1,23 @@
 package io.carillon.docs;
 
-import java.util.regex.Pattern;
-import java.util.HashMap;
-import java.util.Map;
-import io.carillon.testing.FreePorts;
-import io.carillon.testing.BrokerProcess;
-import java.util.ArrayList;
-import java.util.List;
-import java.nio.file.Files;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.carillon.testing.BrokerProcess;
+import io.carillon.testing.FreePorts;
 import io.carillon.testing.ManagedProcess;
-import java.nio.file.Path;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
 /** Runs the manual's commands in a directory, with its hosts, ports and paths made local. */
 final class Terminal implements AutoCloseable {
-    private static final Pattern PORT = Pattern.compile("\\b(1883|8883|8084|9464|9883|5701|7701)\\b");
+    private static final Pattern PORT =
+            Pattern.compile("\\b(1883|8883|8084|9464|9883|5701|7701)\\b");
 
     private final Path directory;
     private final Map<String, Integer> ports = new HashMap<>();
@@ -37,14 +40,20 @@ final class Terminal implements AutoCloseable {
 
     /** Starts the node at 10.0.0.NUMBER. {@code carillonctl} calls the first. */
     ManagedProcess startNode(int number, String options) {
-        return start("exec carillon --set admin.http.enabled=false --set admin.bind=10.0.0.%d:9883 %s".formatted(number, options));
+        return start(
+                "exec carillon --set admin.http.enabled=false --set admin.bind=10.0.0.%d:9883 %s"
+                        .formatted(number, options));
     }
 
     ManagedProcess start(String script) {
-        ProcessBuilder builder = new ProcessBuilder("bash", "-ec", localize(script)).directory(directory.toFile());
+        ProcessBuilder builder =
+                new ProcessBuilder("bash", "-ec", localize(script)).directory(directory.toFile());
         Map<String, String> environment = builder.environment();
-        environment.keySet().removeIf(name -> name.startsWith("CARILLON") && !name.endsWith("_HOME"));
-        environment.put("PATH", BrokerProcess.LAUNCHER.getParent() + ":/usr/sbin:" + System.getenv("PATH"));
+        environment
+                .keySet()
+                .removeIf(name -> name.startsWith("CARILLON") && !name.endsWith("_HOME"));
+        environment.put(
+                "PATH", BrokerProcess.LAUNCHER.getParent() + ":/usr/sbin:" + System.getenv("PATH"));
         environment.put("XDG_CONFIG_HOME", directory.toString());
         environment.put("CARILLON_JAVA_OPTS", BrokerProcess.SHORT_LIFE);
         environment.put("CARILLONCTL_ADDRESS", localize("10.0.0.1:9883"));
@@ -56,7 +65,10 @@ final class Terminal implements AutoCloseable {
     private String localize(String text) {
         String addressed = text.replaceAll("mosquitto_[ps]ub (?!-h)", "$0-h 127.0.0.1 -p 1883 ");
         return PORT.matcher(addressed)
-                .replaceAll(port -> ports.computeIfAbsent(port.group(), _ -> FreePorts.next()).toString())
+                .replaceAll(
+                        port ->
+                                ports.computeIfAbsent(port.group(), _ -> FreePorts.next())
+                                        .toString())
                 // The load balancer gets the source address of all loopback connections.
                 .replaceAll("mqtt\\.example\\.org|10\\.0\\.0\\.10|\\b0\\.0\\.0\\.0", "127.0.0.1")
                 .replace("10.0.0.", "127.0.15.")
