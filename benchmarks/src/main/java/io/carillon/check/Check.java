@@ -1,5 +1,6 @@
 package io.carillon.check;
 
+import io.carillon.check.load.StatusWorkload;
 import io.carillon.check.access.AccessAdmin;
 import io.carillon.check.access.AccessWorkload;
 import io.carillon.check.fleet.Fleet;
@@ -238,7 +239,9 @@ final class Check {
                 }
                 stream.start(GATHER_MILLIS_MAX);
             }
-            if (!load.connectAll(GATHER_MILLIS_MAX)) {
+            StatusWorkload status = options.checksWillOrder() ? new StatusWorkload(context) : null;
+if (status != null) { status.start(load, GATHER_MILLIS_MAX); }
+if (!load.connectAll(GATHER_MILLIS_MAX)) {
                 throw new HarnessException(
                         "some clients could not connect or subscribe: " + load.waiting());
             }
@@ -287,7 +290,9 @@ final class Check {
             if (presence != null) {
                 presence.settle(settleMillis);
             }
-            load.end();
+            List<ClientPlan> sessions = new ArrayList<>(plans);
+if (status != null) { sessions.addAll(status.stop()); }
+load.end();
             if (stream != null) {
                 stream.settle(settleMillis);
             }
@@ -298,7 +303,7 @@ final class Check {
                             && fleetDeleted
                             && queuesDeleted
                             && streamDeleted
-                            && deleteSessions(context, plans);
+                            && deleteSessions(context, sessions);
             if (workers
                     != null) { // last, because deleting retained messages publishes to their queue
                 workers.finish(load, settleMillis);

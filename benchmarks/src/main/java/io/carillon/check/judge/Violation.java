@@ -38,7 +38,9 @@ public record Violation(
             case Event.SubscribeSent _ -> false;
             case Event.OfClient ofClient -> near && clients.contains(ofClient.client());
             case Event.RetainedSeen seen -> messages.contains(seen.message());
-            case Event.PassedOn passed -> messages.contains(passed.message());
+            case Event.StatusSent status -> near && clients.contains(status.client());
+case Event.StatusDelivered _, Event.StatusRetained _ -> false;
+case Event.PassedOn passed -> messages.contains(passed.message());
             case Event.AccessRevoked revoked -> clients.contains(revoked.user());
             case Event.AccessProbed probe ->
                     clients.contains(probe.user()) && probe.outcome() != ProbeOutcome.UNAVAILABLE;

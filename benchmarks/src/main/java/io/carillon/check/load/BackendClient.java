@@ -1,5 +1,6 @@
 package io.carillon.check.load;
 
+import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
@@ -15,7 +16,8 @@ import java.util.function.Consumer;
 final class BackendClient extends BackgroundClient {
     private final String filter;
     private final Consumer<byte[]> payloads;
-    private boolean subscribed;
+    private SubscriptionOptions options = SubscriptionOptions.of(QoS.AT_LEAST_ONCE);
+private boolean subscribed;
 
     BackendClient(
             LoadContext context,
@@ -28,7 +30,13 @@ final class BackendClient extends BackgroundClient {
         this.payloads = payloads;
     }
 
-    boolean isSubscribed() {
+    /** Subscribes without retained messages, which have no order with the others. */
+BackendClient liveOnly() {
+options = new SubscriptionOptions(QoS.AT_LEAST_ONCE, false, false, RetainHandling.NEVER);
+return this;
+}
+
+boolean isSubscribed() {
         return isConnected() && subscribed;
     }
 
@@ -37,7 +45,7 @@ final class BackendClient extends BackgroundClient {
         switch (packet) {
             case Connack _ -> {
                 subscribed = false;
-                send(Subscribe.of(1, filter, SubscriptionOptions.of(QoS.AT_LEAST_ONCE)));
+                send(Subscribe.of(1, filter, options));
             }
             case Suback suback -> subscribed = !suback.reasons().getFirst().isError();
             case Publish publish -> {

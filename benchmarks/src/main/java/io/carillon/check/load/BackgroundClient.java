@@ -1,5 +1,6 @@
 package io.carillon.check.load;
 
+import io.carillon.mqtt.packet.Will;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.carillon.mqtt.packet.Connack;
@@ -38,7 +39,9 @@ public abstract class BackgroundClient implements BrokerConnection.Listener {
     /** Handles the packets of the current connection, beginning with its successful CONNACK. */
     protected abstract void handle(Packet packet);
 
-    public final String id() {
+    protected @Nullable Will will(int connection) { return null; }
+
+public final String id() {
         return id;
     }
 
@@ -72,7 +75,10 @@ public abstract class BackgroundClient implements BrokerConnection.Listener {
         }
     }
 
-    /** Drops the connection; the next one deletes the persistent session. */
+    /** Connects again while the former connection is still open. */
+final void takeOver() { current = null; accepted = false; connect(); }
+
+/** Drops the connection; the next one deletes the persistent session. */
     public final void discardSession() {
         persistent = false;
         drop();
@@ -92,9 +98,7 @@ public abstract class BackgroundClient implements BrokerConnection.Listener {
                             version,
                             id,
                             !persistent,
-                            KEEP_ALIVE_SECONDS,
-                            null,
-                            user,
+                            KEEP_ALIVE_SECONDS, will(connection.number()), user,
                             password,
                             ConnectProperties.expiringAfter(persistent ? EXPIRY_SECONDS : 0)));
         }

@@ -57,7 +57,12 @@ public record ClientPlan(
         topics = List.copyOf(topics);
     }
 
-    boolean publishes() {
+    /** The session and the retained topics of a background client. */
+static ClientPlan toDrain(String id, List<String> retained) {
+return new ClientPlan(id, MqttVersion.V5, true, List.of(), retained, true, 0, false, Behaviour.CALM);
+}
+
+boolean publishes() {
         return !topics.isEmpty();
     }
 }

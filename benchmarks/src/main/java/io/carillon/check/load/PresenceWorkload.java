@@ -100,16 +100,7 @@ public final class PresenceWorkload {
         Drain.endAllSessions(
                 context,
                 List.of(
-                        new ClientPlan(
-                                registry.id(),
-                                MqttVersion.V5,
-                                true,
-                                List.of(),
-                                List.of(),
-                                false,
-                                0,
-                                false,
-                                ClientPlan.Behaviour.CALM)));
+                        ClientPlan.toDrain(registry.id(), List.of())));
     }
 
     private boolean stop() {

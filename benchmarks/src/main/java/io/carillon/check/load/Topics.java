@@ -35,7 +35,10 @@ public final class Topics {
         return run + "/will/#";
     }
 
-    /** A filter as the members of a group share it. */
+    /** Matches no filter of the sink, the work queue or the stream. */
+static String status(String run, String client) { return run + "-status/" + client; }
+
+/** A filter as the members of a group share it. */
     static String shared(String group, String filter) {
         return "$share/" + group + "/" + filter;
     }
