@@ -11,7 +11,7 @@ name: carillon
 
 x-node: &node
   image: carillon
-  build: {context: .., dockerfile: docker/Dockerfile}
+  pull_policy: never
   restart: unless-stopped
   # Longer than node.shutdownTimeout, so that a node can transfer its shard leadership.
   stop_grace_period: 40s
@@ -31,6 +31,8 @@ x-environment: &environment
 services:
   n1:
     <<: *node
+    # Only here, because concurrent builds of one tag can fail.
+    build: {context: .., dockerfile: docker/Dockerfile}
     environment:
       <<: *environment
       CARILLON_NODE_NAME: n1

@@ -4,6 +4,7 @@ on:
   push:
     branches: ['**']
   pull_request:
+  workflow_call:
 
 permissions:
   contents: read
@@ -12,7 +13,7 @@ concurrency:
   group: ci-${{ github.ref }}
   cancel-in-progress: true
 
-# Together, the jobs run what .ci/run runs on one machine.
+# Together, lint and test run what .ci/run runs on one machine.
 jobs:
   lint:
     timeout-minutes: 30
@@ -24,6 +25,19 @@ jobs:
         with: {distribution: temurin, java-version: 25, cache: maven}
       - run: mvn -B -ntp spotless:check
       - run: .ci/lint
+
+  image:
+    timeout-minutes: 45
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v4
+        with: {persist-credentials: false}
+      - run: docker compose -f docker/compose.yaml up --build --wait
+      - run: docker compose -f docker/compose.yaml exec -T n1 hello n3
+      - run: docker compose -f docker/compose.yaml logs
+        if: failure()
+      - run: docker compose -f docker/compose.yaml down --volumes
+      - run: IMAGE=carillon docker/test
 
   test:
     name: ${{ matrix.name }}
@@ -54,6 +68,9 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-java@v4
         with: {distribution: temurin, java-version: 25}
+      # Debian 12 has Node.js 18, which Playwright rejects.
+      - uses: actions/setup-node@v4
+        with: {node-version: 22}
       - uses: actions/cache@v4
         with:
           path: /root/.m2/repository

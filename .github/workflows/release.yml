@@ -11,8 +11,12 @@ permissions:
 
 env:
   TAG: ${{ github.ref_name }}
+  REGISTRY: ghcr.io
 
 jobs:
+  test:
+    uses: ./.github/workflows/ci.yml
+
   build:
     strategy:
       matrix:
@@ -24,7 +28,8 @@ jobs:
         with: {distribution: temurin, java-version: 25}
       - uses: azure/setup-helm@v4
       - run: sudo apt-get update && sudo apt-get install -y debootstrap debian-archive-keyring systemd-container rpm
-      - run: .ci/release build
+      - run: .ci/release notes
+      - run: IMAGE_REPOSITORY=$REGISTRY/${GITHUB_REPOSITORY,,} .ci/release build
       - run: sudo .ci/release test
       - uses: actions/upload-artifact@v4
         with:
@@ -32,7 +37,7 @@ jobs:
           path: node/target/packages
 
   publish:
-    needs: build
+    needs: [test, build]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
@@ -55,12 +60,15 @@ jobs:
       - name: Push the image for both processors
         run: |
           version=${TAG#v}
-          image=ghcr.io/${GITHUB_REPOSITORY,,}:$version
-          docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+          image=$REGISTRY/${GITHUB_REPOSITORY,,}:$version
+          docker login "$REGISTRY" --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
           for arch in amd64 arm64; do
             docker load --input "node/target/packages/carillon-$version-image-$arch.tar.gz"
             docker tag "carillon:$version-$arch" "$image-$arch"
             docker push "$image-$arch"
           done
           docker buildx imagetools create --tag "$image" "$image-amd64" "$image-arm64"
-      - run: gh release create "$TAG" --verify-tag --generate-notes node/target/packages/*
+      - name: Publish the release
+        run: |
+          DOCS_URL=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$TAG/node/docs .ci/release notes >notes.md
+          gh release create "$TAG" --verify-tag --notes-file notes.md node/target/packages/*

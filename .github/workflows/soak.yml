@@ -28,6 +28,9 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-java@v4
         with: {distribution: temurin, java-version: 25}
+      # Debian 12 has Node.js 18, which Playwright rejects.
+      - uses: actions/setup-node@v4
+        with: {node-version: 22}
       - uses: actions/cache@v4
         with:
           path: /root/.m2/repository

@@ -13,7 +13,7 @@ decommission:
   timeoutSeconds: 300
 
 image:
-  # Build it from docker/Dockerfile and push it where your nodes can pull it.
+  # A released chart names that release's image. In a checkout, build docker/Dockerfile and push it to your registry.
   repository: carillon
   # Defaults to the chart's appVersion.
   tag: ""

@@ -73,12 +73,17 @@ final class ComposeIT {
         assertTrue(String.valueOf(node.get("ports")).contains("127.0.0.1:8480:8480"));
     }
 
+    @Test
+    void theImageIsBuiltOnce() throws IOException {
+        assertEquals(1, services().values().stream().filter(service -> service.containsKey("build")).count());
+    }
+
     /** Podman, unlike Docker, looks for an image in no registry unless its name has one. */
     @Test
     void imagesThatArePulledNameTheirRegistry() throws IOException {
         List<String> pulled =
                 services().values().stream()
-                        .filter(service -> !service.containsKey("build"))
+                        .filter(service -> !"never".equals(service.get("pull_policy")))
                         .map(service -> String.valueOf(service.get("image")))
                         .toList();
 
