@@ -1,6 +1,5 @@
 package io.carillon.check;
 
-import io.carillon.check.load.StatusWorkload;
 import io.carillon.check.access.AccessAdmin;
 import io.carillon.check.access.AccessWorkload;
 import io.carillon.check.fleet.Fleet;
@@ -20,6 +19,7 @@ import io.carillon.check.load.LoadContext;
 import io.carillon.check.load.PresenceWorkload;
 import io.carillon.check.load.RetainedProbe;
 import io.carillon.check.load.SinkService;
+import io.carillon.check.load.StatusWorkload;
 import io.carillon.check.load.WorkQueueWorkload;
 import io.carillon.check.nemesis.CommandTarget;
 import io.carillon.check.nemesis.ExternalFaults;
@@ -240,8 +240,10 @@ final class Check {
                 stream.start(GATHER_MILLIS_MAX);
             }
             StatusWorkload status = options.checksWillOrder() ? new StatusWorkload(context) : null;
-if (status != null) { status.start(load, GATHER_MILLIS_MAX); }
-if (!load.connectAll(GATHER_MILLIS_MAX)) {
+            if (status != null) {
+                status.start(load, GATHER_MILLIS_MAX);
+            }
+            if (!load.connectAll(GATHER_MILLIS_MAX)) {
                 throw new HarnessException(
                         "some clients could not connect or subscribe: " + load.waiting());
             }
@@ -291,8 +293,10 @@ if (!load.connectAll(GATHER_MILLIS_MAX)) {
                 presence.settle(settleMillis);
             }
             List<ClientPlan> sessions = new ArrayList<>(plans);
-if (status != null) { sessions.addAll(status.stop()); }
-load.end();
+            if (status != null) {
+                sessions.addAll(status.stop());
+            }
+            load.end();
             if (stream != null) {
                 stream.settle(settleMillis);
             }

@@ -146,10 +146,12 @@ final class CheckOptions {
     @Option(names = "--sink", description = "also checks an HTTP sink against a built-in endpoint")
     boolean sink;
 
-    @Option(names = "--will-order", description = "checks the order of wills also on earlier releases and other brokers")
-private boolean willOrder;
+    @Option(
+            names = "--will-order",
+            description = "checks the order of wills also on earlier releases and other brokers")
+    private boolean willOrder;
 
-@Option(names = "--presence", description = "also checks presence events")
+    @Option(names = "--presence", description = "also checks presence events")
     boolean presence;
 
     @Option(
@@ -283,15 +285,19 @@ private boolean willOrder;
 
     /** Resent messages keep their order from feature level 4 on. */
     boolean ordersResends() {
-        return startsAtLevel(4); }
+        return startsAtLevel(4);
+    }
 
-/** P13 holds from feature level 5 on. */
-boolean checksWillOrder() { return willOrder || (brokers.isEmpty() && startsAtLevel(5)); }
+    /** P13 holds from feature level 5 on. */
+    boolean checksWillOrder() {
+        return willOrder || (brokers.isEmpty() && startsAtLevel(5));
+    }
 
-private boolean startsAtLevel(int level) {
-String lower = "node\\.initialFeatureLevel=[1-" + (level - 1) + "]";
-return settings.stream().noneMatch(each -> each.matches(lower)) && allAccept("node.initialFeatureLevel=" + level);
-}
+    private boolean startsAtLevel(int level) {
+        String lower = "node\\.initialFeatureLevel=[1-" + (level - 1) + "]";
+        return settings.stream().noneMatch(each -> each.matches(lower))
+                && allAccept("node.initialFeatureLevel=" + level);
+    }
 
     /** Whether the nodes' programs have streams, which also need feature level 3. */
     boolean supportsStreams() {

@@ -38,7 +38,8 @@ final class CheckIT {
                         "work-queue .* [1-9]\\d* rejected .* [1-9]\\d* dead letters",
                         "sink .* [1-9]\\d* rejected .*",
                         "session .* [1-9]\\d* rejected .*",
-                        "a stream replays .* kept", "P13 .* kept",
+                        "a stream replays .* kept",
+                        "P13 .* kept",
                         "full queues: resent messages .* kept",
                         "full queues: what a queue rejected .* kept")) {
             assertTrue(report.lines().anyMatch(line -> line.matches(limitHit)), limitHit);

@@ -75,7 +75,11 @@ final class ComposeIT {
 
     @Test
     void theImageIsBuiltOnce() throws IOException {
-        assertEquals(1, services().values().stream().filter(service -> service.containsKey("build")).count());
+        assertEquals(
+                1,
+                services().values().stream()
+                        .filter(service -> service.containsKey("build"))
+                        .count());
     }
 
     /** Podman, unlike Docker, looks for an image in no registry unless its name has one. */

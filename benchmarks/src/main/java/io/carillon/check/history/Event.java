@@ -110,15 +110,16 @@ public sealed interface Event {
             implements OfClient {}
 
     /** A device with a retained will got its CONNACK, and published "online" to the same topic. */
-record StatusSent(long nanos, String client, int connection) implements Event {}
+    record StatusSent(long nanos, String client, int connection) implements Event {}
 
-/** A subscriber received the "online" or the will of such a connection. */
-record StatusDelivered(long nanos, int ofConnection, boolean will) implements Event {}
+    /** A subscriber received the "online" or the will of such a connection. */
+    record StatusDelivered(long nanos, int ofConnection, boolean will) implements Event {}
 
-/** The retained status that a connection read after its "online" was acknowledged. */
-record StatusRetained(long nanos, int connection, int ofConnection, boolean will) implements Event {}
+    /** The retained status that a connection read after its "online" was acknowledged. */
+    record StatusRetained(long nanos, int connection, int ofConnection, boolean will)
+            implements Event {}
 
-/** A probe has read all retained messages of one node; -1 is none. */
+    /** A probe has read all retained messages of one node; -1 is none. */
     record RetainedSeen(long nanos, int node, String topic, int message) implements Event {}
 
     /**

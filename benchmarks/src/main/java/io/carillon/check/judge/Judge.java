@@ -53,7 +53,7 @@ public final class Judge {
             rule(findings -> new SmallQueueRule(promise, offers, findings));
         }
         rule(findings -> new StreamRule(messages, findings));
-rule(WillOrderRule::new);
+        rule(WillOrderRule::new);
     }
 
     private void rule(Function<Findings, Rule> maker) {

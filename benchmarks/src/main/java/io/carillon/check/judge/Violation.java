@@ -39,8 +39,8 @@ public record Violation(
             case Event.OfClient ofClient -> near && clients.contains(ofClient.client());
             case Event.RetainedSeen seen -> messages.contains(seen.message());
             case Event.StatusSent status -> near && clients.contains(status.client());
-case Event.StatusDelivered _, Event.StatusRetained _ -> false;
-case Event.PassedOn passed -> messages.contains(passed.message());
+            case Event.StatusDelivered _, Event.StatusRetained _ -> false;
+            case Event.PassedOn passed -> messages.contains(passed.message());
             case Event.AccessRevoked revoked -> clients.contains(revoked.user());
             case Event.AccessProbed probe ->
                     clients.contains(probe.user()) && probe.outcome() != ProbeOutcome.UNAVAILABLE;
@@ -49,7 +49,8 @@ case Event.PassedOn passed -> messages.contains(passed.message());
             case Event.Processed processed -> messages.contains(processed.message());
             case Event.StreamRead read -> messages.contains(read.message());
             case Event.ProbingEnded _, Event.StreamReadEnded _, Event.WorkQueueOpened _ -> false;
-            case Event.Held _, Event.SinkOpened _, Event.FleetSettled _ -> near;
+            case Event.Held _ -> near && clients.isEmpty();
+            case Event.SinkOpened _, Event.FleetSettled _ -> near;
             case Event.DeviceWill will ->
                     clients.contains(will.client())
                             && will.lostNanos() >= fromNanos

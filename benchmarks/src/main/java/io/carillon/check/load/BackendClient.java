@@ -1,6 +1,5 @@
 package io.carillon.check.load;
 
-import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
@@ -10,6 +9,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import java.util.function.Consumer;
 
 /** A client with one QoS 1 subscription, whose traffic is not part of the history. */
@@ -17,7 +17,7 @@ final class BackendClient extends BackgroundClient {
     private final String filter;
     private final Consumer<byte[]> payloads;
     private SubscriptionOptions options = SubscriptionOptions.of(QoS.AT_LEAST_ONCE);
-private boolean subscribed;
+    private boolean subscribed;
 
     BackendClient(
             LoadContext context,
@@ -31,12 +31,12 @@ private boolean subscribed;
     }
 
     /** Subscribes without retained messages, which have no order with the others. */
-BackendClient liveOnly() {
-options = new SubscriptionOptions(QoS.AT_LEAST_ONCE, false, false, RetainHandling.NEVER);
-return this;
-}
+    BackendClient liveOnly() {
+        options = new SubscriptionOptions(QoS.AT_LEAST_ONCE, false, false, RetainHandling.NEVER);
+        return this;
+    }
 
-boolean isSubscribed() {
+    boolean isSubscribed() {
         return isConnected() && subscribed;
     }
 

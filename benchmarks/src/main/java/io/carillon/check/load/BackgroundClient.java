@@ -1,6 +1,5 @@
 package io.carillon.check.load;
 
-import io.carillon.mqtt.packet.Will;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.carillon.mqtt.packet.Connack;
@@ -9,6 +8,7 @@ import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Pingreq;
+import io.carillon.mqtt.packet.Will;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -39,9 +39,11 @@ public abstract class BackgroundClient implements BrokerConnection.Listener {
     /** Handles the packets of the current connection, beginning with its successful CONNACK. */
     protected abstract void handle(Packet packet);
 
-    protected @Nullable Will will(int connection) { return null; }
+    protected @Nullable Will will(int connection) {
+        return null;
+    }
 
-public final String id() {
+    public final String id() {
         return id;
     }
 
@@ -76,9 +78,13 @@ public final String id() {
     }
 
     /** Connects again while the former connection is still open. */
-final void takeOver() { current = null; accepted = false; connect(); }
+    final void takeOver() {
+        current = null;
+        accepted = false;
+        connect();
+    }
 
-/** Drops the connection; the next one deletes the persistent session. */
+    /** Drops the connection; the next one deletes the persistent session. */
     public final void discardSession() {
         persistent = false;
         drop();
@@ -98,7 +104,9 @@ final void takeOver() { current = null; accepted = false; connect(); }
                             version,
                             id,
                             !persistent,
-                            KEEP_ALIVE_SECONDS, will(connection.number()), user,
+                            KEEP_ALIVE_SECONDS,
+                            will(connection.number()),
+                            user,
                             password,
                             ConnectProperties.expiringAfter(persistent ? EXPIRY_SECONDS : 0)));
         }

@@ -58,11 +58,12 @@ public record ClientPlan(
     }
 
     /** The session and the retained topics of a background client. */
-static ClientPlan toDrain(String id, List<String> retained) {
-return new ClientPlan(id, MqttVersion.V5, true, List.of(), retained, true, 0, false, Behaviour.CALM);
-}
+    static ClientPlan toDrain(String id, List<String> retained) {
+        return new ClientPlan(
+                id, MqttVersion.V5, true, List.of(), retained, true, 0, false, Behaviour.CALM);
+    }
 
-boolean publishes() {
+    boolean publishes() {
         return !topics.isEmpty();
     }
 }

@@ -3,7 +3,6 @@ package io.carillon.check.load;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.carillon.check.history.Event;
-import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.testing.HarnessException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -97,10 +96,7 @@ public final class PresenceWorkload {
                 millisMax)) {
             context.onLoop(this::stop);
         }
-        Drain.endAllSessions(
-                context,
-                List.of(
-                        ClientPlan.toDrain(registry.id(), List.of())));
+        Drain.endAllSessions(context, List.of(ClientPlan.toDrain(registry.id(), List.of())));
     }
 
     private boolean stop() {

@@ -36,9 +36,11 @@ public final class Topics {
     }
 
     /** Matches no filter of the sink, the work queue or the stream. */
-static String status(String run, String client) { return run + "-status/" + client; }
+    static String status(String run, String client) {
+        return run + "-status/" + client;
+    }
 
-/** A filter as the members of a group share it. */
+    /** A filter as the members of a group share it. */
     static String shared(String group, String filter) {
         return "$share/" + group + "/" + filter;
     }
