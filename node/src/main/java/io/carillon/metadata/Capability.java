@@ -87,6 +87,8 @@ public enum Capability {
 
     /** The nodes that count for the quorum are stored. Older releases would not update the row. */
     STORED_ROSTER(FeatureLevel.V5),
+    /** Suspended wills have rows, which older releases would publish. Stalled ones are relayed. */
+    ORDERED_WILLS(FeatureLevel.V5),
     /** Older releases cannot read a stored {@code $pbkdf2-} hash. */
     PHC_PBKDF2_HASHES(FeatureLevel.V5),
     /** What sinks and work queues read from a stream is queued with its offset. */

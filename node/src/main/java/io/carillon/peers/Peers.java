@@ -22,6 +22,11 @@ public interface Peers {
     /** Tells a node what may be lost: when the way to it is down or full, it is. */
     void tellOnce(NodeId to, PeerMessage message);
 
+    /** Completes, on any thread, once the responsive nodes have the publications sent so far. */
+    default CompletableFuture<Void> flush() {
+        return CompletableFuture.completedFuture(null);
+    }
+
     /**
      * Asks a node. The answer comes on its lane; it fails while the node is not reached, and after
      * the time.

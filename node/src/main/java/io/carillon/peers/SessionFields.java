@@ -23,8 +23,10 @@ import io.carillon.peers.SessionMessage.ReattachCall;
 import io.carillon.peers.SessionMessage.Refused;
 import io.carillon.peers.SessionMessage.ToClient;
 import io.carillon.record.DisconnectReason;
+import io.carillon.record.InboundRow;
 import io.carillon.record.MessageFields;
 import io.carillon.record.Principal;
+import io.carillon.record.Rows;
 import io.carillon.session.NotSent;
 import io.carillon.session.PublishAttempt;
 import io.carillon.session.SessionCommand;
@@ -34,6 +36,9 @@ import io.carillon.session.SessionCommand.Packets;
 import io.carillon.session.SessionCommand.Recheck;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.Liveness;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.WillCopy;
+import io.carillon.storage.StorageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +81,9 @@ final class SessionFields {
     private static final int PROBED = 111;
     private static final int PACKET_LIMIT = 115;
 
+    /** From feature level 5 on. */
+    private static final int RELAY_WILL = 125;
+
     // The states in PROBED.
     private static final int WAITING = 0;
     private static final int FINISHED = 1;
@@ -98,6 +106,7 @@ final class SessionFields {
         out.putByte(kind(message)).putNumber(number(message));
         switch (message) {
             case Attach attach -> put(out, attach);
+            case SessionMessage.RelayWill(_, var will) -> put(out, will);
             case Reattach reattach -> {
                 reattach.principal().putTo(out.putText(reattach.clientId()));
                 out.putNumber(reattach.attachment())
@@ -163,6 +172,7 @@ final class SessionFields {
             case Refused _ -> REFUSED;
             case ToClient _ -> TO_CLIENT;
             case Detached _ -> DETACHED;
+            case SessionMessage.RelayWill _ -> RELAY_WILL;
             case Close _ -> CLOSE;
             case ReattachCall _ -> CALL_ROLL;
             case AllAnnounced _ -> ALL_ANNOUNCED;
@@ -229,6 +239,7 @@ final class SessionFields {
             case REFUSED -> new Refused(connection, PacketFields.getReason(in), in.getText());
             case TO_CLIENT -> new ToClient(connection, PacketFields.get(in));
             case DETACHED -> new Detached(connection);
+            case RELAY_WILL -> new SessionMessage.RelayWill(connection, getWillCopy(in));
             case CALL_ROLL -> new ReattachCall(connection, getShard(in));
             case ALL_ANNOUNCED -> new AllAnnounced(connection, getShard(in));
             case ASK_STANDING -> new AuditRequest(connection, getShard(in));
@@ -296,9 +307,9 @@ final class SessionFields {
 
     private static void put(FieldWriter out, SessionCommand command, ReceiverClock clock) {
         switch (command) {
-            case Detach(boolean dropWill, long expiry, var reason) ->
+            case Detach(var cause, long expiry, var reason) ->
                     putIfPresent(
-                            out.putFlag(dropWill).putNumber(expiry + 1),
+                            out.putFlag(cause != Detach.Cause.LOST).putNumber(expiry + 1),
                             reason == null ? null : reason.label());
             case SubscribeCommand subscribe -> putSubscribe(out, subscribe);
             case Packets(var packets, var attempt) -> {
@@ -323,10 +334,31 @@ final class SessionFields {
     }
 
     private static Detach getDetach(int kind, FieldReader in) {
-        return new Detach(
-                in.getFlag(),
-                in.getNumber(0, MessageFields.SECONDS_MAX + 1) - 1,
-                kind == DETACH ? null : DisconnectReason.ofLabel(in.getText()));
+        boolean dropWill = in.getFlag();
+        long expiry = in.getNumber(0, MessageFields.SECONDS_MAX + 1) - 1;
+        DisconnectReason reason = kind == DETACH ? null : DisconnectReason.ofLabel(in.getText());
+        // The released format has no field for the cause.
+        return dropWill && reason == DisconnectReason.CONNECTION_LOST
+                ? Detach.unanswered(expiry)
+                : new Detach(dropWill, expiry, reason);
+    }
+
+    private static void put(FieldWriter out, WillCopy will) {
+        PublishingFields.put(
+                out,
+                new PeerMessage.Publishing(0, 0, will.publication(), List.of()),
+                null,
+                ReceiverClock.UNKNOWN);
+        out.putBytes(Rows.encode(new InboundRow(1, will.picks()))).putFlag(will.retry());
+    }
+
+    private static WillCopy getWillCopy(FieldReader in) {
+        Publication will = PublishingFields.get(in).publication().from(Publication.Source.WILL);
+        try {
+            return new WillCopy(will, Rows.decodeInbound(in.getBytes()).picks(), in.getFlag());
+        } catch (StorageException e) {
+            throw new IllegalArgumentException("unreadable members of a will", e);
+        }
     }
 
     private static void putSubscribe(FieldWriter out, SubscribeCommand command) {

@@ -7,6 +7,7 @@ import io.carillon.mqtt.packet.Will;
 import io.carillon.record.Principal;
 import io.carillon.session.SessionCommand;
 import io.carillon.shard.api.Liveness;
+import io.carillon.shard.api.WillCopy;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,9 @@ public sealed interface SessionMessage extends PeerMessage {
 
     /** The client's Maximum Packet Size; follows an attach or reattach. From feature level 4. */
     record PacketLimit(long connection, int bytesMax) implements ToLeader {}
+
+    /** Precedes {@link Attached}; see {@link WillCopy}. From feature level 5. */
+    record RelayWill(long connection, WillCopy will) implements ToConnection {}
 
     /** The client is in. */
     record Attached(

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param caller the connection that was attached: a number like no other's in the cluster, or 0
  *     where no request is told twice
  * @param opened true if that connection opened the session
- * @param detachedAtMillis when that ended, in milliseconds since the epoch; 0 while it is live, 1
- *     if another one has replaced it
+ * @param detachedAtMillis when that ended, in milliseconds since the epoch; 0 while it is live; or
+ *     {@link #CLOSING} and its like
  * @param will for when the connection is lost; null if there is none, or only the store has it
  * @param sentSeq messages of the queue below this place may have been sent before
  * @param sentMax while it is live, this many of the oldest stored messages may have been sent too;
@@ -37,7 +37,16 @@ public record SessionRow(
         long sentSeq,
         int sentMax,
         @Nullable StoredWill storedWill) {
-    private static final long REPLACED = 1;
+    // In place of a time, in the row of a will.
+
+    /** Its connection was told to close, and has not reported how it ended. */
+    public static final long CLOSING = 1;
+
+    /** A later connection may cancel the will. From feature level 5. */
+    public static final long SUSPENDED = 2;
+
+    /** Both of these. */
+    public static final long CLOSING_SUSPENDED = 3;
 
     /** A row with its will, as it is written. */
     public SessionRow(
@@ -76,11 +85,6 @@ public record SessionRow(
     /** True while a client is connected, or was when the node stopped. */
     public boolean live() {
         return detachedAtMillis == 0;
-    }
-
-    /** True for the will of a connection that another one has replaced: how it ended is open. */
-    public boolean replaced() {
-        return !durable && detachedAtMillis == REPLACED;
     }
 
     /** True if that connection is attached, or was the last one that was. */
@@ -149,7 +153,7 @@ public record SessionRow(
                 attachment,
                 caller,
                 opened,
-                Math.max(REPLACED, detachedAtMillis), // no connection has it any more
+                Math.max(CLOSING, detachedAtMillis), // no connection has it any more
                 will,
                 0,
                 0,

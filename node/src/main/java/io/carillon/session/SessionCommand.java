@@ -66,24 +66,37 @@ public sealed interface SessionCommand
     /**
      * The connection has ended; the last command of each attachment.
      *
-     * @param dropWill true after a normal DISCONNECT
      * @param sessionExpirySeconds what DISCONNECT set, or -1 to keep what CONNECT said
      * @param reason from a connection that has presence events or got no CONNACK; else null
      */
-    record Detach(boolean dropWill, long sessionExpirySeconds, @Nullable DisconnectReason reason)
+    record Detach(Cause cause, long sessionExpirySeconds, @Nullable DisconnectReason reason)
             implements SessionCommand {
+        public enum Cause {
+            /** After a normal DISCONNECT, or if the client may no longer publish its will. */
+            WITHOUT_WILL,
+            /** Its will is published. */
+            LOST,
+            /** It closed before CONNACK, so it neither has a will nor cancels one. */
+            UNANSWERED
+        }
+
         public Detach(boolean dropWill, long sessionExpirySeconds) {
             this(dropWill, sessionExpirySeconds, null);
         }
 
-        /** The connection has closed before its CONNACK. */
-        public static Detach unanswered(long sessionExpirySeconds) {
-            return new Detach(true, sessionExpirySeconds, DisconnectReason.CONNECTION_LOST);
+        /** For a connection that had its CONNACK. */
+        public Detach(
+                boolean dropWill, long sessionExpirySeconds, @Nullable DisconnectReason reason) {
+            this(dropWill ? Cause.WITHOUT_WILL : Cause.LOST, sessionExpirySeconds, reason);
         }
 
-        /** Whether the client has vanished, though this connection's will must not be published. */
-        public boolean isLostWithoutWill() {
-            return dropWill && reason == DisconnectReason.CONNECTION_LOST;
+        public static Detach unanswered(long sessionExpirySeconds) {
+            return new Detach(
+                    Cause.UNANSWERED, sessionExpirySeconds, DisconnectReason.CONNECTION_LOST);
+        }
+
+        public boolean dropWill() {
+            return cause != Cause.LOST;
         }
     }
 }

@@ -19,7 +19,7 @@ import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.lifecycle.Attachments;
 import io.carillon.shard.lifecycle.DeferredSessions;
 import io.carillon.shard.lifecycle.ProbeVerdict;
-import io.carillon.shard.lifecycle.ReattachBarrier;
+import io.carillon.shard.lifecycle.RollCall;
 import io.carillon.shard.lifecycle.SessionLoader;
 import io.carillon.shard.lifecycle.SessionRecovery;
 import io.carillon.shard.lifecycle.Sessions;
@@ -42,7 +42,6 @@ import io.carillon.shard.stream.ShardStreams;
 import io.carillon.shard.work.WorkQueues;
 import io.carillon.storage.StorageException;
 import io.carillon.stream.client.StreamClient;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -68,7 +67,7 @@ final class Leadership {
     private final Sessions sessions;
     private final SessionLoader loader;
     private final SessionRecovery recovery;
-    private final ReattachBarrier reattachBarrier;
+    private final RollCall rollCall;
     private final Attachments attachments;
     private final ClientCommands commands;
     private final DeduplicationTable deduplication;
@@ -87,9 +86,6 @@ final class Leadership {
     private final ShardStreams streams;
     private final ReaderPositions readers;
 
-    /** The nodes that have announced their connections. The barrier skips those without a lease. */
-    private final Set<NodeId> audited = new HashSet<>();
-
     private @Nullable Iterator<Client> unloading;
 
     /** Serves nothing until {@link #loadSlice} has read all that is stored. */
@@ -100,7 +96,8 @@ final class Leadership {
         this.queueRounds = new QueueSampler(context);
         this.outbox = new ShardOutbox(context);
         this.presence = new Presence(context, outbox);
-        this.sessions = new Sessions(context);
+        this.rollCall = new RollCall(context, this::admit, this::rollCalled);
+        this.sessions = new Sessions(context, rollCall);
         this.messageExpiry = new MessageExpiry(context, sessions.evicted(), scheduler);
         this.attachments = new Attachments(context, sessions, scheduler, presence, this::admit);
         this.accessReview =
@@ -130,8 +127,8 @@ final class Leadership {
                 new WorkQueues(
                         context, sessions, attachments::nextAttachment, scheduler::resumeReplay);
         this.loader = new SessionLoader(context, sessions);
-        this.recovery = new SessionRecovery(context, sessions, loader, presence);
-        this.reattachBarrier = new ReattachBarrier(context, this::admit, this::reattachOver);
+        this.recovery = new SessionRecovery(context, sessions, rollCall, presence);
+
         retaining.restore();
     }
 
@@ -151,12 +148,11 @@ final class Leadership {
     void awaitReattach() {
         attachments.lead(loader.newestAttachment());
         workQueues.tick();
-        reattachBarrier.call();
+        rollCall.begin();
     }
 
-    private void reattachOver(boolean answered) {
-        attachments.reattachOver(answered);
-        recovery.reattachOver(answered);
+    private void rollCalled() {
+        sessions.connections().rollCalled();
     }
 
     /** Wills and expiries begin: all shards' subscriptions are in the trie by now. */
@@ -178,7 +174,7 @@ final class Leadership {
         journal.stop();
         streams.end();
         intake.release();
-        reattachBarrier.end(ReasonCode.SERVER_UNAVAILABLE, reason);
+        rollCall.end(ReasonCode.SERVER_UNAVAILABLE, reason);
         attachments.stop(reason);
         workQueues.end(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, reason);
     }
@@ -187,7 +183,7 @@ final class Leadership {
     void pause(String reason) {
         journal.pause();
         intake.release();
-        reattachBarrier.end(ReasonCode.USE_ANOTHER_SERVER, reason);
+        rollCall.end(ReasonCode.USE_ANOTHER_SERVER, reason);
         attachments.forget(reason);
         workQueues.end(ReasonCode.USE_ANOTHER_SERVER, reason);
     }
@@ -195,7 +191,7 @@ final class Leadership {
     /** It does not: connections come back. */
     void resume() {
         journal.resume();
-        reattachBarrier.call();
+        rollCall.begin();
         recovery.awaitAnnouncements();
     }
 
@@ -207,7 +203,7 @@ final class Leadership {
             imports.ended();
         }
         intake.release();
-        reattachBarrier.end(ReasonCode.USE_ANOTHER_SERVER, reason);
+        rollCall.end(ReasonCode.USE_ANOTHER_SERVER, reason);
         attachments.forget(reason);
         workQueues.end(ReasonCode.USE_ANOTHER_SERVER, reason);
     }
@@ -321,31 +317,26 @@ final class Leadership {
             request.channel().refused(ReasonCode.USE_ANOTHER_SERVER, journal.refusal());
         } else if (WorkQueueSpec.isWorker(request.clientId())) {
             workQueues.attach(request);
-        } else if (reattachBarrier.isOver()) {
-            admit(request);
         } else {
-            reattachBarrier.hold(request);
+            rollCall.admit(request);
         }
     }
 
     /** Runs the task once it is decided which of the connections that were announced are in. */
     void confirm(NodeId node, Runnable then) {
         if (journal.leads() && !journal.isPaused()) {
-            audited.add(node);
-            reattachBarrier.whenOver(then);
+            rollCall.audit(node, then);
         }
     }
 
     /** See {@link Shards#locate}. */
     Whereabouts locate(String clientId, Set<NodeId> members) {
-        if (!journal.isOpen() || journal.isPaused() || !reattachBarrier.isOver()) {
+        if (!journal.isOpen() || journal.isPaused() || rollCall.holdsConnects()) {
             return Whereabouts.Plain.UNKNOWN;
         }
         Client client = context.clients().get(clientId);
         if (client == null || client.channel == null) {
-            return recovery.areAllAnnounced() && audited.containsAll(members)
-                    ? Whereabouts.Plain.ABSENT
-                    : Whereabouts.Plain.UNKNOWN;
+            return rollCall.covers(members) ? Whereabouts.Plain.ABSENT : Whereabouts.Plain.UNKNOWN;
         }
         if (!client.answered) {
             return Whereabouts.Plain.UNKNOWN; // its predecessor may still be open

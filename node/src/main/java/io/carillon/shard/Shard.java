@@ -12,6 +12,7 @@ import io.carillon.record.ShardRecord;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.RetainedPage;
 import io.carillon.shard.api.RetainedQuery;
+import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.ShardSize;
 import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.ShardStopped;
@@ -162,6 +163,10 @@ final class Shard implements ShardMachine<ShardRecord> {
         }
         serve(begins);
         return false;
+    }
+
+    ShardRouter router() {
+        return site.publisher().get();
     }
 
     private void loadFailed(RuntimeException cause) {

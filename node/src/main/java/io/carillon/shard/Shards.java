@@ -30,6 +30,7 @@ import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.api.ShardSize;
 import io.carillon.shard.api.Whereabouts;
+import io.carillon.shard.api.WillCopy;
 import io.carillon.shard.retained.AuthorizedRetained;
 import io.carillon.shard.retained.RetainedLocator;
 import io.carillon.shard.state.SessionQuota;
@@ -396,6 +397,11 @@ public final class Shards implements SessionOwner, RetainedSource {
     /** Like {@link #runAfterQueued}, but also waits until few of its wills are in flight. */
     public void runAfterWills(int number, Runnable task) {
         shards[number].post(leader -> leader.afterWills(task), task);
+    }
+
+    /** Any thread. */
+    public void publish(WillCopy will) {
+        will.publish(shards[0].router());
     }
 
     /** Sets or clears the retained message of the publication's topic. */

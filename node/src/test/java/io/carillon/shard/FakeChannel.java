@@ -35,8 +35,6 @@ final class FakeChannel implements ClientChannel {
     /** Whether it says that it takes no more. */
     boolean congested;
 
-    boolean holdsPublish;
-
     /** Its response to a probe; null if it cannot be asked. */
     @Nullable Liveness liveness;
 
@@ -90,11 +88,6 @@ final class FakeChannel implements ClientChannel {
     @Override
     public boolean congested() {
         return congested || sent.size() >= congestedFrom;
-    }
-
-    @Override
-    public boolean delaysWill() {
-        return holdsPublish;
     }
 
     @Override

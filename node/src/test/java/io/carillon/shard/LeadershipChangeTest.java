@@ -199,7 +199,8 @@ class LeadershipChangeTest {
         }
 
         @Override
-        public void awaitReattach(int shard, Runnable task) {
+        public void awaitReattach(int shard, Reattached reattached) {
+            Runnable task = () -> reattached.run(false);
             if (slow) {
                 waiting.add(task);
             } else {

@@ -225,7 +225,7 @@ class WillTest {
     void aTakeoversWillFollowsABatchedMessage() {
         for (var options : List.of(WITH_WILL, TRANSIENT.will("will", "bye", 0))) {
             FakeChannel old = TestClient.connect(node, "d", options).channel;
-            old.holdsPublish = true;
+
             var detach = old.whenClosed;
             old.whenClosed = _ -> {};
             TestClient.ask(node, "d", DURABLE.clean());

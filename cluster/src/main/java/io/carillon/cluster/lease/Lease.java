@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class Lease implements HeartbeatPayload, Executor {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.lease");
     private static final long TICK_MILLIS = 250;
+    private static final long FENCE_MILLIS = 2_500;
     private static final long ENDED = Long.MIN_VALUE;
 
     private final NodeId self;
@@ -48,6 +49,9 @@ public final class Lease implements HeartbeatPayload, Executor {
     private record Heartbeat(Incarnation from, long receivedMillis) {}
 
     private final Map<NodeId, Heartbeat> lastHeartbeats = new HashMap<>();
+
+    /** Until when these nodes get no promise. */
+    private final Map<NodeId, Long> fenced = new HashMap<>();
 
     private final long startMillis;
     private final List<Runnable> waiting = new ArrayList<>();
@@ -232,6 +236,38 @@ public final class Lease implements HeartbeatPayload, Executor {
         return Math.max(0, promises.untilMillis(to) - nowMillis());
     }
 
+    /**
+     * Stops renewing a node's lease for a moment; call it each second. The node stays a member and
+     * a voter, and is not fenced if the rest would be no quorum.
+     *
+     * @return true once its lease has ended
+     */
+    public boolean fence(NodeId node) {
+        loop.assertInside();
+        if (!isFenced(node) && canSpare(fenced.size() + 1) && view.names().contains(node)) {
+            LOG.warn(
+                    "node {} does not report its connections, so its lease is not renewed; check its CPU and network",
+                    node);
+            fenced.put(node, ENDED);
+        }
+        return fenced.replace(node, nowMillis() + FENCE_MILLIS) != null && owedMillis(node) == 0;
+    }
+
+    private boolean isFenced(NodeId node) {
+        if (fenced.isEmpty()) {
+            return false;
+        }
+        fenced.values().removeIf(until -> until <= nowMillis());
+        if (!canSpare(fenced.size())) {
+            fenced.clear();
+        }
+        return fenced.containsKey(node);
+    }
+
+    private boolean canSpare(int nodes) {
+        return isHeld() && 2 * (view.names().size() - nodes) > view.size();
+    }
+
     /** True if the node asks for no lease: it is still loading routes, or is stopping. */
     public boolean isInactive(NodeId node) {
         loop.assertInside();
@@ -307,6 +343,7 @@ public final class Lease implements HeartbeatPayload, Executor {
         if (word != view.word()
                 || !view.has(peer, incarnation)
                 || mayOwe(now)
+                || isFenced(peer)
                 || promises.exclude(peer, incarnation, view, now)
                 || !standing.isLevel(peer)) {
             return false;

@@ -138,13 +138,8 @@ final class LocalClientChannel implements ClientChannel {
     }
 
     @Override
-    public boolean delaysWill() {
-        return connecting != null || connection.holdsPublish() || connection.awaitsAuthorization();
-    }
-
-    @Override
     public boolean probe(Consumer<Liveness> response) {
-        connection.deliveryLoop().post(() -> response.accept(liveness()));
+        post(() -> response.accept(liveness()));
         return true;
     }
 

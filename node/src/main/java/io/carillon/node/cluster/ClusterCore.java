@@ -35,9 +35,11 @@ import io.carillon.peers.publish.SharedDeduplication;
 import io.carillon.peers.retained.RemoteRetained;
 import io.carillon.peers.retained.VacancyPromises;
 import io.carillon.peers.route.Routes;
+import io.carillon.peers.session.Fencing;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.DeliveryLoop;
 import io.carillon.shard.api.RetainedSource;
+import io.carillon.shard.api.RouteAnnouncer.Reattached;
 import io.carillon.shard.api.SessionOwner;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.storage.Space;
@@ -82,7 +84,7 @@ public final class ClusterCore {
     private final ClusterMetrics figures;
 
     /** By shard, the task of the latest reattach round. */
-    private final Map<Integer, Runnable> reattaching = new HashMap<>();
+    private final Map<Integer, Reattached> reattaching = new HashMap<>();
 
     private final CompletableFuture<Void> joined = new CompletableFuture<>();
     private final CompletableFuture<String> expelled = new CompletableFuture<>();
@@ -405,19 +407,19 @@ public final class ClusterCore {
     /**
      * Nodes that have left, or that this one has never met, serve clients until their lease ends.
      */
-    private void awaitReattach(int shard, Runnable then) {
+    private void awaitReattach(int shard, Reattached then) {
         ClusterProtocols met = protocols;
         Set<NodeId> asked = new HashSet<>(ends.sender().others());
         if (met == null) {
-            traffic().control().sessions().awaitReattach(shard, asked, _ -> false, then);
+            traffic().control().sessions().awaitReattach(shard, asked, Fencing.NONE, then);
             return;
         }
         asked.addAll(met.departed());
-        Runnable askNewcomers =
-                () -> {
+        Reattached askNewcomers =
+                fenced -> {
                     if (asked.containsAll(ends.sender().others())
                             && asked.containsAll(met.departed())) {
-                        then.run();
+                        then.run(fenced);
                     } else if (Objects.equals(reattaching.get(shard), then)) {
                         awaitReattach(shard, then);
                     }
@@ -427,7 +429,10 @@ public final class ClusterCore {
                 .control()
                 .sessions()
                 .awaitReattach(
-                        shard, asked, met::isFenced, () -> met.outlastAllBut(asked, askNewcomers));
+                        shard,
+                        asked,
+                        met.fencing(),
+                        fenced -> met.outlastAllBut(asked, () -> askNewcomers.run(fenced)));
     }
 
     private PublishGate publishGate() {

@@ -49,6 +49,7 @@ import io.carillon.node.cluster.messaging.DiskProtocol;
 import io.carillon.node.cluster.messaging.RetainedFlushProtocol;
 import io.carillon.node.cluster.messaging.StreamProtocol;
 import io.carillon.peers.route.Routes;
+import io.carillon.peers.session.Fencing;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -405,10 +406,14 @@ final class ClusterProtocols {
         }
     }
 
-    /** True for a member that cannot be serving clients, such as one that is still starting. */
-    boolean isFenced(NodeId node) {
+    Fencing fencing() {
         Lease lease = leasing.lease();
-        return !departed().contains(node) && lease.isExcluded(node) && lease.owedMillis(node) == 0;
+        return new Fencing(
+                node ->
+                        !departed().contains(node)
+                                && lease.isExcluded(node)
+                                && lease.owedMillis(node) == 0,
+                lease::fence);
     }
 
     /** See {@link ClusterCore#rewritePages}. */

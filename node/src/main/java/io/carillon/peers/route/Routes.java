@@ -1,7 +1,6 @@
 package io.carillon.peers.route;
 
 import io.carillon.cluster.Epoch;
-import io.carillon.cluster.FailureTimeout;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.interest.Announcer;
@@ -29,7 +28,6 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +50,7 @@ public final class Routes implements RouteAnnouncer {
     private final DeliveryLoops deliveryLoops;
     private final Loop loop;
     private final LongPredicate presence;
-    private final BiConsumer<Integer, Runnable> rollCall;
+    private final BiConsumer<Integer, Reattached> rollCall;
     private final Mailbox mailbox;
     private final Outgoing outgoing;
     private final TopicTrie trie;
@@ -65,7 +63,6 @@ public final class Routes implements RouteAnnouncer {
     private final Set<NodeId> retaining = ConcurrentHashMap.newKeySet();
 
     private @Nullable Interest interest;
-    private volatile LongSupplier leaseTermMillis = FailureTimeout.DEFAULT::millis;
     private Executor answers = Runnable::run;
     private volatile BiConsumer<Topic, Runnable> retainedGate = (_, task) -> task.run();
 
@@ -82,7 +79,7 @@ public final class Routes implements RouteAnnouncer {
             DeliveryLoops deliveryLoops,
             Loop loop,
             LongPredicate presence,
-            BiConsumer<Integer, Runnable> rollCall,
+            BiConsumer<Integer, Reattached> rollCall,
             BooleanSupplier allowsTemplates) {
         this.self = self;
         this.deliveryLoops = deliveryLoops;
@@ -121,7 +118,6 @@ public final class Routes implements RouteAnnouncer {
             InFlightWork prior,
             InterestSettings settings,
             Lease lease) {
-        leaseTermMillis = lease::longestTermMillis;
         return start(
                 start,
                 streams,
@@ -271,18 +267,13 @@ public final class Routes implements RouteAnnouncer {
     }
 
     @Override
-    public void awaitReattach(int shard, Runnable task) {
+    public void awaitReattach(int shard, Reattached task) {
         mailbox.add(() -> rollCall.accept(shard, task));
     }
 
     @Override
     public boolean isThere(long connection) {
         return presence.test(connection);
-    }
-
-    @Override
-    public FailureTimeout failureTimeout() {
-        return new FailureTimeout(leaseTermMillis.getAsLong());
     }
 
     private void reached(PartyRoutes routes, Runnable task) {

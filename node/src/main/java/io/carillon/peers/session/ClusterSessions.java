@@ -11,6 +11,7 @@ import io.carillon.session.SessionCommand;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.ConsumerLag;
+import io.carillon.shard.api.RouteAnnouncer.Reattached;
 import io.carillon.shard.api.SessionOwner;
 import java.util.Collection;
 import java.util.List;
@@ -18,7 +19,6 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -147,14 +147,14 @@ public final class ClusterSessions implements SessionOwner {
 
     /**
      * This node leads the shard: runs the task once all nodes have announced their connections to
-     * it. Never, if one neither answers nor leaves, or the roll is called again.
+     * it, have left or are fenced.
      *
      * @param others the other nodes that are members
      */
     public void awaitReattach(
-            int shard, Collection<NodeId> others, Predicate<NodeId> fenced, Runnable then) {
+            int shard, Collection<NodeId> others, Fencing fencing, Reattached then) {
         loop.assertInside();
-        reattachRounds.call(shard, others, fenced, then);
+        reattachRounds.call(shard, others, fencing, then);
     }
 
     /**

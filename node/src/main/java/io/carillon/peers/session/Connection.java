@@ -101,6 +101,10 @@ final class Connection {
         return attached == null ? 0 : attached.attachment();
     }
 
+    boolean hasWill() {
+        return hasWill;
+    }
+
     boolean isDurable() {
         return attached != null && attached.durable();
     }

@@ -116,7 +116,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
             return;
         }
         switch (command) {
-            case Detach end -> links.end(connection, end);
+            case Detach end -> end(connection, end);
             case SessionCommand.Renew renewal -> {
                 connection.renewal = renewal;
                 links.send(connection, renewal);
@@ -132,6 +132,15 @@ final class LocalClients implements LocalLeaderLink.Listener {
                     links.send(connection, command);
                 }
             }
+        }
+    }
+
+    /** The leader publishes the will, which must not overtake the connection's own messages. */
+    private void end(Connection connection, Detach end) {
+        if (connection.hasWill() && !end.dropWill()) {
+            var _ = peers.flush().thenRun(() -> loop.offer(() -> links.end(connection, end)));
+        } else {
+            links.end(connection, end);
         }
     }
 
@@ -175,6 +184,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
             }
             case SessionMessage.Paused _ -> connection.channel().paused();
             case SessionMessage.Probe(long number) -> probe(connection, from, number);
+            case SessionMessage.RelayWill(_, var will) -> shards.publish(will);
             case Detached _ -> links.forget(connection);
             case Close(_, var reason, var cause) -> {
                 forgetIfUnanswered(connection);
@@ -220,7 +230,11 @@ final class LocalClients implements LocalLeaderLink.Listener {
                 }
             }
             case SessionMessage.Probe(long number) -> probed(from, number, new Liveness.Gone());
-            case Refused _, ToClient _, SessionMessage.Paused _, Detached _ -> {}
+            case Refused _,
+                    ToClient _,
+                    SessionMessage.Paused _,
+                    SessionMessage.RelayWill _,
+                    Detached _ -> {}
         }
     }
 

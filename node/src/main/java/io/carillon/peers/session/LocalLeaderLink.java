@@ -15,6 +15,7 @@ import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.api.Liveness;
 import io.carillon.shard.api.ReattachRequest;
 import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.WillCopy;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -117,6 +118,18 @@ final class LocalLeaderLink implements LeaderLink, ClientChannel {
     }
 
     // What the shard says.
+
+    @Override
+    @AnyThread
+    public long caller() {
+        return connection.caller();
+    }
+
+    @Override
+    @AnyThread
+    public void relay(WillCopy will) {
+        shards.publish(will);
+    }
 
     @Override
     @AnyThread

@@ -7,15 +7,13 @@ import io.carillon.peers.SessionMessage.AllAnnounced;
 import io.carillon.peers.SessionMessage.ReattachCall;
 import io.carillon.peers.SessionMessage.ReattachRound;
 import io.carillon.peers.ShardLeaders;
+import io.carillon.shard.api.RouteAnnouncer.Reattached;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Lets a new leader of a shard know that it has heard of all connections: it asks every node, and a
@@ -26,6 +24,9 @@ import java.util.function.Predicate;
 final class ReattachRounds {
     /** A request or response may be lost with a link, and wills wait for the response. */
     private static final long REPEAT_MILLIS = 1_000;
+
+    /** A node that has responded for no shard in so many seconds is more than busy. */
+    private static final int FENCE_REPEATS = 10;
 
     private final Peers peers;
     private final Loop loop;
@@ -39,7 +40,22 @@ final class ReattachRounds {
     /** What this node has not answered. */
     private final Map<Integer, Due> due = new HashMap<>();
 
-    private record Asked(long call, Set<NodeId> missing, Predicate<NodeId> fenced, Runnable then) {}
+    private static final class Asked {
+        final long call;
+        final Fencing fencing;
+        final Reattached then;
+
+        /** By node, the repeats since it last responded. */
+        final Map<NodeId, Integer> missing = new TreeMap<>();
+
+        boolean fenced;
+
+        Asked(long call, Fencing fencing, Reattached then) {
+            this.call = call;
+            this.fencing = fencing;
+            this.then = then;
+        }
+    }
 
     private record Due(NodeId leader, long call) {}
 
@@ -55,40 +71,62 @@ final class ReattachRounds {
         toSelf = router;
     }
 
-    /**
-     * Asks this node and the others; the task runs once each has responded, left or is fenced.
-     *
-     * @param fenced true for a node without a lease, which audits its connections before it serves
-     *     them again
-     */
-    void call(int shard, Collection<NodeId> others, Predicate<NodeId> fenced, Runnable then) {
+    /** Asks this node and the others; the task runs once each has responded, left or is fenced. */
+    void call(int shard, Collection<NodeId> others, Fencing fencing, Reattached then) {
         ReattachCall call = new ReattachCall(localClients.newNumber(), shard);
-        Set<NodeId> missing = new HashSet<>(others);
-        missing.removeIf(fenced);
-        missing.add(peers.self());
-        asked.put(shard, new Asked(call.call(), missing, fenced, then));
+        Asked round = new Asked(call.call(), fencing, then);
+        others.stream()
+                .filter(fencing.isExcluded().negate())
+                .forEach(node -> round.missing.put(node, silenceOf(node)));
+        round.missing.put(peers.self(), 0);
+        asked.put(shard, round);
         others.forEach(each -> peers.tell(each, call));
         toSelf.accept(call);
         loop.schedule(REPEAT_MILLIS, () -> repeat(call));
     }
 
+    private int silenceOf(NodeId node) {
+        return asked.values().stream()
+                .mapToInt(each -> each.missing.getOrDefault(node, 0))
+                .max()
+                .orElse(0);
+    }
+
     private void repeat(ReattachCall call) {
         Asked open = asked.get(call.shard());
-        if (open == null
-                || open.call() != call.call()
-                || !peers.self().equals(leaders.leader(call.shard()))) {
+        if (open == null || open.call != call.call()) {
             return;
         }
-        for (NodeId node : List.copyOf(open.missing())) {
+        if (!peers.self().equals(leaders.leader(call.shard()))) {
+            open.missing.replaceAll((_, _) -> 0);
+            return;
+        }
+        for (NodeId node : List.copyOf(open.missing.keySet())) {
             if (node.equals(peers.self())) {
                 toSelf.accept(call);
-            } else if (open.fenced().test(node)) {
+            } else if (open.fencing.isExcluded().test(node)) {
                 arrived(call.shard(), open, node);
             } else {
                 peers.tell(node, call);
             }
         }
+        // A leader that is too busy to answer itself blames no other node.
+        if (!open.missing.isEmpty() && !open.missing.containsKey(peers.self())) {
+            fenceSilent(open);
+        }
         loop.schedule(REPEAT_MILLIS, () -> repeat(call));
+    }
+
+    private static void fenceSilent(Asked open) {
+        open.missing.replaceAll((_, repeats) -> repeats + 1);
+        boolean all = true;
+        for (Map.Entry<NodeId, Integer> each : open.missing.entrySet()) {
+            all &= each.getValue() >= FENCE_REPEATS && open.fencing.fence().test(each.getKey());
+        }
+        if (all && !open.fenced) {
+            open.fenced = true;
+            open.then.run(true);
+        }
     }
 
     void received(NodeId from, ReattachRound message) {
@@ -98,8 +136,9 @@ final class ReattachRounds {
                 answer(shard);
             }
             case AllAnnounced(long call, int shard) -> {
+                asked.values().forEach(each -> each.missing.replace(from, 0));
                 Asked open = asked.get(shard);
-                if (open != null && open.call() == call) {
+                if (open != null && open.call == call) {
                     arrived(shard, open, from);
                 }
             }
@@ -129,10 +168,10 @@ final class ReattachRounds {
     }
 
     private void arrived(int shard, Asked open, NodeId node) {
-        open.missing().remove(node);
-        if (open.missing().isEmpty()) {
+        open.missing.remove(node);
+        if (open.missing.isEmpty()) {
             asked.remove(shard);
-            open.then().run();
+            open.then.run(false);
         }
     }
 }

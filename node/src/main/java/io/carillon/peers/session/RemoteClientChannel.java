@@ -12,6 +12,7 @@ import io.carillon.shard.Shards;
 import io.carillon.shard.api.Attached;
 import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.api.Liveness;
+import io.carillon.shard.api.WillCopy;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -89,8 +90,14 @@ final class RemoteClientChannel implements ClientChannel {
 
     @Override
     @AnyThread
-    public boolean hasCaller(long other) {
-        return other != 0 && other == caller;
+    public long caller() {
+        return caller;
+    }
+
+    @Override
+    @AnyThread
+    public void relay(WillCopy will) {
+        loop.execute(() -> remoteClients.tell(this, new SessionMessage.RelayWill(number, will)));
     }
 
     @Override

@@ -223,14 +223,13 @@ final class RemoteClients {
                 unconfirmed.add(AttachmentKey.of(channel));
             }
         }
-        endUnconfirmed(lost, rejoined, DETACH_MILLIS_MAX);
+        endUnconfirmed(lost, rejoined);
     }
 
     /**
      * A rejoined node may have kept its lease, and serve them while its announcements are delayed.
      */
-    private void endUnconfirmed(
-            Collection<RemoteClientChannel> lost, LongPredicate rejoined, long millisLeft) {
+    private void endUnconfirmed(Collection<RemoteClientChannel> lost, LongPredicate rejoined) {
         List<RemoteClientChannel> waiting = new ArrayList<>();
         for (RemoteClientChannel channel : lost) {
             AttachmentKey key = AttachmentKey.of(channel);
@@ -238,8 +237,7 @@ final class RemoteClients {
                 continue;
             }
             BitSet complete = announced.get(channel.node());
-            if (millisLeft > 0
-                    && rejoined.test(channel.number())
+            if (rejoined.test(channel.number())
                     && (complete == null || !complete.get(shards.number(channel.clientId())))) {
                 waiting.add(channel);
             } else {
@@ -248,9 +246,7 @@ final class RemoteClients {
             }
         }
         if (!waiting.isEmpty()) {
-            loop.schedule(
-                    RETRY_MILLIS,
-                    () -> endUnconfirmed(waiting, rejoined, millisLeft - RETRY_MILLIS));
+            loop.schedule(RETRY_MILLIS, () -> endUnconfirmed(waiting, rejoined));
         }
     }
 

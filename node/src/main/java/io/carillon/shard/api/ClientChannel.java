@@ -47,12 +47,9 @@ public interface ClientChannel {
     default void paused() {}
 
     /**
-     * True if its will must wait for its detach: a received message waits for its batch, or CONNACK
-     * was not sent. Any thread.
+     * Has the connection's node publish an earlier connection's will. Precedes {@link #attached}.
      */
-    default boolean delaysWill() {
-        return false;
-    }
+    default void relay(WillCopy will) {}
 
     /** The client's Maximum Packet Size, as far as it is known. Any thread. */
     default int packetBytesMax() {
@@ -69,9 +66,9 @@ public interface ClientChannel {
         return null;
     }
 
-    /** True if this is a remote connection that attached with that {@code caller}. Any thread. */
-    default boolean hasCaller(long caller) {
-        return false;
+    /** The connection's {@link AttachRequest#caller}; 0 if it is unknown. Any thread. */
+    default long caller() {
+        return 0;
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.carillon.shard.api;
 
 import io.carillon.cluster.Epoch;
-import io.carillon.cluster.FailureTimeout;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Topic;
@@ -33,8 +32,8 @@ public interface RouteAnnouncer {
                 }
 
                 @Override
-                public void awaitReattach(int shard, Runnable task) {
-                    task.run();
+                public void awaitReattach(int shard, Reattached task) {
+                    task.run(false);
                 }
 
                 @Override
@@ -89,11 +88,20 @@ public interface RouteAnnouncer {
     }
 
     /**
-     * Runs the task once all nodes that are members have announced, to this leadership of the
-     * shard, the connections that former ones let in. On any thread, perhaps before the call
-     * returns; never, if a node does not answer or this is called again.
+     * Runs the task once each node has announced its connections to this leadership of the shard,
+     * or cannot serve them. On any thread, perhaps before the call returns; never, if this is
+     * called again.
      */
-    void awaitReattach(int shard, Runnable task);
+    void awaitReattach(int shard, Reattached task);
+
+    /** The end of {@link #awaitReattach}. */
+    interface Reattached {
+        /**
+         * @param fenced if true, a member lost its lease for not responding; this runs again once
+         *     all have responded
+         */
+        void run(boolean fenced);
+    }
 
     /**
      * True if the node of a connection may announce it yet: the very start that it was made in is a
@@ -102,9 +110,4 @@ public interface RouteAnnouncer {
      * @param connection what it is called, as in {@link AttachRequest#caller}
      */
     boolean isThere(long connection);
-
-    /** The longest failure timeout by which a node of the cluster may be running. */
-    default FailureTimeout failureTimeout() {
-        return FailureTimeout.DEFAULT;
-    }
 }

@@ -47,7 +47,7 @@ public final class ShardMetrics {
     public final LongAdder subscriptionsAdded = new LongAdder();
     public final LongAdder refused = new LongAdder();
 
-    /** Leaderships that stopped waiting for a node to report its connections. */
+    /** Roll calls that had to fence a node. */
     public final LongAdder reattachTimeouts = new LongAdder();
 
     /** Durable sessions, connected or not. */

@@ -53,6 +53,11 @@ final class ConnectProbes {
         this.responded = responded;
     }
 
+    static boolean areSupported(ShardContext shard) {
+        return !shard.settings().isClustered()
+                || shard.settings().features().allows(Capability.CONNECT_PROBES);
+    }
+
     boolean holds(String clientId) {
         return pending.containsKey(clientId);
     }
@@ -60,10 +65,7 @@ final class ConnectProbes {
     /** Returns false if the connection cannot be probed. */
     boolean hold(AttachRequest request) {
         Probe probe = new Probe(request);
-        boolean supported =
-                !shard.settings().isClustered()
-                        || shard.settings().features().allows(Capability.CONNECT_PROBES);
-        if (!supported || !request.channel().probe(state -> received(probe, state))) {
+        if (!areSupported(shard) || !request.channel().probe(state -> received(probe, state))) {
             return false;
         }
         pending.computeIfAbsent(request.clientId(), _ -> new ArrayList<>(1)).add(probe);
@@ -128,7 +130,7 @@ final class ConnectProbes {
         List<Probe> ofClient = pending.getOrDefault(probe.request.clientId(), List.of());
         int position = Math.max(0, ofClient.indexOf(probe));
         for (Probe earlier : List.copyOf(ofClient.subList(0, position))) {
-            remove(earlier).close(ReasonCode.SESSION_TAKEN_OVER, Attachments.TAKEN_OVER);
+            decide(earlier, ProbeVerdict.ABANDONED);
         }
     }
 

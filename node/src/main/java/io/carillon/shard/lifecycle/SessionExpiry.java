@@ -1,6 +1,7 @@
 package io.carillon.shard.lifecycle;
 
 import io.carillon.record.SessionRow;
+import io.carillon.shard.connection.ConnectionEvent;
 import io.carillon.shard.evict.EvictedSessions;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
@@ -111,7 +112,7 @@ final class SessionExpiry {
         }
         long now = shard.clock().earliestMillis();
         if (row.willAtMillis() <= now && (row.willDelaySeconds() == 0 || hasFollowedClock())) {
-            sessions.publishWill(client);
+            sessions.connections().apply(client.id, ConnectionEvent.Plain.WILL_DELAY_ELAPSED);
         }
         SessionRow left = client.row();
         if (left != null) {

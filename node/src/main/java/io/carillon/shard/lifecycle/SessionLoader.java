@@ -44,7 +44,6 @@ public final class SessionLoader {
     /** By session number; only during the load. */
     private Map<Long, DurableSession> loaded = new HashMap<>();
 
-    private List<SessionRow> over = new ArrayList<>();
     private long newestAttachment;
 
     public SessionLoader(ShardContext shard, Sessions sessions) {
@@ -85,13 +84,6 @@ public final class SessionLoader {
         return newestAttachment;
     }
 
-    /** Hands over the expired sessions and due wills, which no client can resume. */
-    List<SessionRow> takeOverdue() {
-        List<SessionRow> rows = over;
-        over = List.of();
-        return rows;
-    }
-
     /**
      * True if a scan would mostly read rows of evicted sessions; each session seeks its own then.
      */
@@ -130,10 +122,10 @@ public final class SessionLoader {
             }
         } else if (!row.durable() && row.live() && shard.settings().isClustered()) {
             restoreWill(row);
-        } else if (!row.durable() && !row.hasWill()) {
-            sessions.remember(row);
+        } else if (row.durable()) {
+            sessions.loadOverdue(row);
         } else {
-            over.add(row);
+            sessions.connections().load(row);
         }
     }
 
@@ -176,7 +168,7 @@ public final class SessionLoader {
         SessionRow will = client.willRow;
         if (will != null) {
             client.willRow = null;
-            over.add(will);
+            sessions.connections().load(will);
         }
         client.principal = row.principal();
         client.attachment = row.attachment();
@@ -188,7 +180,7 @@ public final class SessionLoader {
         Client known = shard.clients().get(row.clientId());
         SessionRow newer = known == null ? null : known.row();
         if (newer != null && (newer.durable() || newer.attachment() > row.attachment())) {
-            over.add(row);
+            sessions.connections().load(row);
         } else {
             client(row).willRow = row;
         }

@@ -3,9 +3,12 @@ package io.carillon.shard.lifecycle;
 import io.carillon.record.DisconnectReason;
 import io.carillon.record.PresenceRow;
 import io.carillon.record.SessionRow;
+import io.carillon.session.SessionCommand;
+import io.carillon.shard.connection.ConnectionEvent;
 import io.carillon.shard.outbox.Presence;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ShardContext;
+import java.util.stream.Stream;
 
 /**
  * Finishes what a former leader or process left behind: expired sessions, due wills, and
@@ -16,27 +19,21 @@ public final class SessionRecovery {
 
     private final ShardContext shard;
     private final Sessions sessions;
-    private final SessionLoader loader;
+    private final RollCall rollCall;
     private final Presence presence;
 
-    // Both count up, to cancel what an earlier wait or round has scheduled.
+    /** Counts up, to cancel what an earlier wait has scheduled. */
     private int waits;
-    private int rounds;
-
-    /**
-     * Every node has reported all its connections, and rejected reattaches had time to be retried.
-     */
-    private boolean allAnnounced;
 
     /** The current sweep has skipped a connection whose node may still announce it. */
     private boolean spared;
 
     public SessionRecovery(
-            ShardContext shard, Sessions sessions, SessionLoader loader, Presence presence) {
+            ShardContext shard, Sessions sessions, RollCall rollCall, Presence presence) {
         this.presence = presence;
         this.shard = shard;
         this.sessions = sessions;
-        this.loader = loader;
+        this.rollCall = rollCall;
     }
 
     /** Ends what is overdue, older wills first, then waits for connections to be announced. */
@@ -45,30 +42,19 @@ public final class SessionRecovery {
                         shard,
                         sessions.willWindow(),
                         "end of overdue sessions",
-                        loader.takeOverdue().iterator(),
+                        Stream.concat(
+                                        sessions.connections().clientIds().stream(),
+                                        sessions.overdueClientIds().stream())
+                                .iterator(),
                         _ -> true,
                         this::finish,
                         this::awaitAnnouncements)
                 .run();
     }
 
-    private long finish(SessionRow row) {
-        sessions.finish(row);
-        return row.willBytes();
-    }
-
-    /** Whether all nodes have announced their connections. */
-    public void reattachOver(boolean answered) {
-        int round = ++rounds;
-        allAnnounced = false;
-        if (answered && shard.settings().isClustered()) {
-            shard.schedule(
-                    shard.settings().reattachMillis(), () -> allAnnounced |= round == rounds);
-        }
-    }
-
-    public boolean areAllAnnounced() {
-        return allAnnounced;
+    private long finish(String clientId) {
+        sessions.clearOverdue(clientId);
+        return sessions.connections().resume(clientId);
     }
 
     /** Starts the grace period for announcements; a standalone node needs none. */
@@ -132,14 +118,20 @@ public final class SessionRecovery {
 
     /** Time alone proves nothing: the connection's node must have left, or finished reattaching. */
     private boolean cannotReattach(long caller) {
-        boolean mayReattach = !allAnnounced && shard.routeAnnouncer().isThere(caller);
+        boolean mayReattach = rollCall.mayReturn(caller);
         spared |= mayReattach;
         return !mayReattach;
     }
 
     private long disconnect(Client client) {
         long willBytes = Sessions.willBytes(client);
-        sessions.disconnected(client, false, -1);
+        sessions.connections()
+                .apply(
+                        client.id,
+                        new ConnectionEvent.Ended(
+                                client.attachment, SessionCommand.Detach.Cause.LOST),
+                        Farewell.PRESUMED_LOST,
+                        () -> sessions.disconnected(client, -1, false));
         return willBytes;
     }
 }

@@ -4,12 +4,11 @@ import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.record.Principal;
 import io.carillon.record.SessionRow;
-import io.carillon.record.ShardRecord;
 import io.carillon.record.ShardRecord.SessionRemoved;
 import io.carillon.record.ShardRecord.SessionSaved;
 import io.carillon.session.DurableSession;
-import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.SinkSession;
+import io.carillon.shard.connection.ConnectionEvent;
 import io.carillon.shard.evict.EvictedSessions;
 import io.carillon.shard.handover.HoldingQueues;
 import io.carillon.shard.state.Client;
@@ -18,24 +17,26 @@ import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.state.SinkQueue;
 import io.carillon.shard.state.SinkStates;
-import io.carillon.shard.will.ReplacedWills;
 import io.carillon.shard.will.StoredWills;
 import io.carillon.shard.will.WillWindow;
-import io.carillon.shard.will.Wills;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The life of the sessions of a shard: saved, disconnected, their wills published, ended. */
+/** The life of the sessions of a shard: opened, loaded, disconnected and ended. */
 public final class Sessions implements EvictedSessions.Host {
 
     /** A session whose import has not ended by then is given up. */
     private static final long IMPORT_MILLIS_MAX = 3_600_000;
 
     private final ShardContext shard;
-    private final Wills wills;
-    private final ReplacedWills replacedWills;
+    private final Connections connections;
+    private final SessionWriter writer;
     private final HoldingQueues holding;
     private final SessionCleanup cleanup;
     private final EvictedSessions evicted;
@@ -44,23 +45,38 @@ public final class Sessions implements EvictedSessions.Host {
     private final OfflineMembers offlineMembers;
     private final Set<Client> sinks = new LinkedHashSet<>();
 
+    /** The loaded sessions that no client can resume, until they are cleared. */
+    private final Map<String, List<SessionRow>> overdue = new LinkedHashMap<>();
+
     private int count;
     private long nextSession;
 
-    public Sessions(ShardContext shard) {
+    public Sessions(ShardContext shard, RollCall rollCall) {
         this.shard = shard;
-        this.wills = new Wills(shard);
-        this.replacedWills = new ReplacedWills(shard, wills);
+        this.connections = new Connections(shard, this, rollCall);
         this.holding = new HoldingQueues(shard, () -> nextSession++);
         this.offlineMembers = new OfflineMembers(shard, holding);
         this.cleanup = new SessionCleanup(shard, holding);
         this.evicted = new EvictedSessions(shard, this);
         this.expiry = new SessionExpiry(shard, this, evicted);
+        this.writer = new SessionWriter(shard, this, expiry);
     }
 
     /** Durable sessions, their clients connected or not. */
     public long count() {
         return evicted.store().totals().sessions() + count + deferred.size();
+    }
+
+    public Connections connections() {
+        return connections;
+    }
+
+    SessionWriter writer() {
+        return writer;
+    }
+
+    long nextNumber() {
+        return nextSession++;
     }
 
     public HoldingQueues holding() {
@@ -128,7 +144,7 @@ public final class Sessions implements EvictedSessions.Host {
         if (queue != null) {
             queue.session = sink;
             if (!sink.inStore() || !owner.equals(client.principal)) {
-                give(client, owner);
+                writer.give(client, owner);
             }
             return client;
         }
@@ -145,14 +161,14 @@ public final class Sessions implements EvictedSessions.Host {
     public Client provision(String clientId, Principal owner, long expirySeconds) {
         Client client = open(clientId, owner, expirySeconds);
         DurableSession session = client.requireSubscriber().session();
-        applyLimits(client, session);
+        writer.applyLimits(client, session);
         expiry.schedule(session.row());
         return client;
     }
 
     private Client open(String clientId, Principal owner, long expirySeconds) {
         Client client = shard.clients().computeIfAbsent(clientId, Client::new);
-        own(client, owner);
+        writer.own(client, owner);
         SessionRow row =
                 new SessionRow(
                         nextSession++,
@@ -201,7 +217,7 @@ public final class Sessions implements EvictedSessions.Host {
                         sentSeq);
         shard.journal().append(new SessionSaved(row, true));
         Client client = shard.clients().computeIfAbsent(clientId, Client::new);
-        own(client, owner);
+        writer.own(client, owner);
         restore(client, row);
         expiry.schedule(clientId, shard.now() + IMPORT_MILLIS_MAX);
         return client;
@@ -235,28 +251,6 @@ public final class Sessions implements EvictedSessions.Host {
         }
     }
 
-    /** A stored session or will that nobody can come back to: its will goes out, the rest goes. */
-    void finish(SessionRow row) {
-        if (row.durable()) {
-            DurableSession session = restored(row);
-            SessionRow due = takeWill(session);
-            if (due != null) {
-                wills.publish(due);
-            }
-            evicted.evictor().ended(row.session());
-            cleanup.clear(session);
-        } else if (row.replaced() && shard.settings().isClustered()) {
-            replacedWills.await(row);
-        } else {
-            wills.publish(row);
-        }
-    }
-
-    /** What is left of a will that went out. */
-    void remember(SessionRow row) {
-        wills.restore(row);
-    }
-
     /**
      * Removes a session from the trie and the metrics, not from the store; returns its subscription
      * count.
@@ -277,127 +271,18 @@ public final class Sessions implements EvictedSessions.Host {
     }
 
     /**
-     * Stores what CONNECT asked of a durable session, will included [MQTT-3.1.2-7], and opens it if
-     * there is none.
-     *
-     * @param opened true if the client is told that there was none
-     */
-    void save(Client client, AttachRequest request, boolean opened) {
-        DurableSession session = client.session;
-        SessionRow before = session == null ? null : session.row();
-        SessionRow row =
-                new SessionRow(
-                                before == null ? nextSession++ : before.session(),
-                                client.id,
-                                client.principal,
-                                true,
-                                request.sessionExpirySeconds(),
-                                client.attachment,
-                                request.caller(),
-                                opened,
-                                0,
-                                request.will(),
-                                before == null ? 0 : before.sentSeq())
-                        .withSentMax(before == null ? 0 : before.sentMax());
-        if (session == null) {
-            session = DurableSession.opened(row, shard.queues(), shard.settings().queue(client.id));
-            host(client, session);
-        }
-        applyLimits(client, session);
-        session.save(row, before == null, effects(client));
-        session.replace(StoredWills.connected(row));
-        client.requireSubscriber().access().loginChanged();
-        evicted.evictor().exclude(client);
-        shard.sessionQuota().count(client);
-        expiry.cancel(client.id);
-    }
-
-    /** The client is that user now: what its session takes counts for it. */
-    void own(Client client, Principal principal) {
-        if (!principal.equals(client.principal)) {
-            shard.sessionQuota().forget(client);
-            client.principal = principal;
-        }
-    }
-
-    /** The durable session of a client that is away belongs to another user. */
-    void give(Client client, Principal principal) {
-        DurableSession session = client.session;
-        if (session != null) {
-            own(client, principal);
-            applyLimits(client, session);
-            SessionRow row = StoredWills.read(shard, session.row()).ownedBy(principal);
-            session.save(row, false, effects(client));
-            leaveWillToStore(client);
-            client.requireSubscriber().access().loginChanged();
-            shard.sessionQuota().count(client);
-        }
-    }
-
-    /** Stores the new groups of a connected client. */
-    void renew(Client client, Principal principal, boolean dropWill) {
-        own(client, principal);
-        SessionRow before = client.row();
-        if (before == null) {
-            return;
-        }
-        SessionRow row =
-                (dropWill ? before.withoutWill() : StoredWills.read(shard, before))
-                        .ownedBy(principal);
-        DurableSession session = client.session;
-        if (session == null) {
-            shard.journal().append(new SessionSaved(row, false));
-            client.willRow = StoredWills.connected(row);
-        } else {
-            applyLimits(client, session);
-            session.save(row, false, effects(client));
-            session.replace(StoredWills.connected(row));
-            client.requireSubscriber().access().loginChanged();
-            shard.sessionQuota().count(client);
-        }
-    }
-
-    /** Stores the will of a client whose session ends with its connection. */
-    void saveWill(Client client, AttachRequest request) {
-        SessionRow before = client.willRow; // of the same connection, which asks again
-        SessionRow row =
-                new SessionRow(
-                        before == null ? nextSession++ : before.session(),
-                        client.id,
-                        client.principal,
-                        false,
-                        0,
-                        client.attachment,
-                        request.caller(),
-                        true,
-                        0,
-                        request.will(),
-                        0);
-        client.willRow = row;
-        shard.journal().append(new SessionSaved(row, before == null));
-        client.willRow = StoredWills.connected(row);
-    }
-
-    /**
      * The client's connection is gone: the session waits for its expiry [MQTT-3.1.2-23]
      * [MQTT-4.1.0-1] [MQTT3-4.1.0-1] [MQTT3-4.1.0-2], or ends [MQTT-4.1.0-2].
-     */
-    void disconnected(Client client, boolean dropWill, long sessionExpirySeconds) {
-        disconnected(client, dropWill, sessionExpirySeconds, false);
-    }
-
-    /**
+     *
      * @param lazily whether a change that makes no will due may wait for the shard's next record
      */
-    void disconnected(Client client, boolean dropWill, long sessionExpirySeconds, boolean lazily) {
+    void disconnected(Client client, long sessionExpirySeconds, boolean lazily) {
         SessionRow row = client.row();
         if (row == null) {
             shard.clients().remove(client.id);
             return;
         }
-        if (dropWill) {
-            row = row.withoutWill();
-        }
+
         if (sessionExpirySeconds >= 0 && row.durable()) {
             row = row.withExpirySeconds(sessionExpirySeconds);
         }
@@ -418,6 +303,48 @@ public final class Sessions implements EvictedSessions.Host {
         shard.sessionQuota().count(client);
     }
 
+    /** A delayed will has returned to the session. */
+    void willRestored(Client client) {
+        SessionRow row = client.row();
+        if (row != null && !row.live()) {
+            expiry.schedule(row);
+            leaveWillToStore(client);
+        }
+        shard.sessionQuota().count(client);
+    }
+
+    void loadOverdue(SessionRow row) {
+        overdue.computeIfAbsent(row.clientId(), _ -> new ArrayList<>(1)).add(row);
+    }
+
+    List<String> overdueClientIds() {
+        return List.copyOf(overdue.keySet());
+    }
+
+    /** Clears the client's overdue sessions, and leaves their wills due. */
+    void clearOverdue(String clientId) {
+        for (SessionRow row :
+                Objects.requireNonNullElse(overdue.remove(clientId), List.<SessionRow>of())) {
+            DurableSession session = restored(row);
+            connections.load(session);
+            evicted.evictor().ended(row.session());
+            cleanup.clear(session);
+        }
+    }
+
+    /** Before a CONNECT: a will whose time has come must not wait for a sweep or a tick. */
+    void catchUp(String clientId) {
+        if (overdue.containsKey(clientId)
+                && overdue.get(clientId).stream().anyMatch(SessionRow::hasWill)) {
+            clearOverdue(clientId);
+        }
+        Client client = shard.clients().get(clientId);
+        SessionRow row = client == null ? null : client.row();
+        if (row != null && !row.live() && expiry.isWillDue(row)) {
+            connections.apply(clientId, ConnectionEvent.Plain.WILL_DELAY_ELAPSED);
+        }
+    }
+
     /** The client is away, perhaps for long. */
     static void leaveWillToStore(Client client) {
         DurableSession session = client.session;
@@ -428,7 +355,7 @@ public final class Sessions implements EvictedSessions.Host {
 
     /** Called about once a second: publishes due wills and ends sessions whose time is up. */
     public void tick() {
-        wills.tick();
+
         if (shard.clock().timersPaused()) {
             evicted.tick();
             return;
@@ -439,7 +366,7 @@ public final class Sessions implements EvictedSessions.Host {
     }
 
     public WillWindow willWindow() {
-        return wills.window();
+        return connections.wills().window();
     }
 
     static long willBytes(Client client) {
@@ -453,13 +380,17 @@ public final class Sessions implements EvictedSessions.Host {
         return row != null && !client.isConnected() && row.isOver(expiry::hasPassed);
     }
 
-    boolean isWillDue(SessionRow offline) {
-        return expiry.isWillDue(offline);
-    }
-
     /** Ends a client's session, if it has one: its will goes out, the rest is deleted. */
     public void end(Client client) {
-        publishWill(client);
+        connections.apply(
+                client.id,
+                ConnectionEvent.Plain.SESSION_ENDED,
+                Farewell.PRESUMED_LOST,
+                () -> delete(client));
+    }
+
+    /** Deletes a session that no longer has a will. */
+    void delete(Client client) {
         expiry.cancel(client.id);
         shard.clients().remove(client.id);
         client.closeReaders();
@@ -490,100 +421,12 @@ public final class Sessions implements EvictedSessions.Host {
         }
     }
 
-    /**
-     * Another connection replaces the client's: its will is due, unless it turns out that the
-     * client had said goodbye.
-     *
-     * @param delaysWill see {@code ClientChannel.delaysWill}
-     */
-    void replaced(Client client, boolean delaysWill) {
-        if (shard.settings().isClustered() || delaysWill) {
-            SessionRow due = takeWill(client, 0);
-            if (due != null) {
-                replacedWills.await(due);
-            }
-        } else {
-            publishWill(client);
-        }
-    }
-
-    /** A connection that is not the client's any more has ended. */
-    void replacedEnded(long attachment, boolean dropWill) {
-        replacedWills.ended(attachment, dropWill);
-    }
-
-    /** True if the connection's will goes out: it has ended, and does not come back. */
-    boolean isSpent(long caller) {
-        return wills.isSpent(caller);
-    }
-
-    /** Runs the task once the due wills of the client have an outcome. */
-    void afterWills(String clientId, Runnable task) {
-        wills.whenSettled(clientId, task);
-    }
-
-    /** Publishes the will of a client, if it has one. */
-    void publishWill(Client client) {
-        SessionRow due = takeWill(client, shard.now());
-        if (due != null) {
-            wills.publish(due);
-        }
-    }
-
-    /**
-     * The will of a client gets a row of its own: what the session does next is free. In a cluster
-     * that row says that the connection has ended: whoever leads next does not take it back.
-     *
-     * @param nowMillis when a live connection without a session ended, or 0 if it was replaced
-     */
-    private @Nullable SessionRow takeWill(Client client, long nowMillis) {
-        DurableSession session = client.session;
-        if (session != null) {
-            SessionRow due = takeWill(session);
-            shard.sessionQuota().count(client);
-            return due;
-        }
-        SessionRow known = client.willRow;
-        if (known == null || !known.hasWill()) {
-            return null;
-        }
-        SessionRow row = StoredWills.read(shard, known);
-        client.willRow = null;
-        if (shard.settings().isClustered()) {
-            row = row.live() ? row.detached(nowMillis, 0) : row;
-            shard.journal().append(new SessionSaved(row, false));
-        }
-        return row;
-    }
-
-    private @Nullable SessionRow takeWill(DurableSession session) {
-        if (!session.row().hasWill()) {
-            return null;
-        }
-        SessionRow row = StoredWills.read(shard, session.row());
-        SessionRow due = row.willOnly(nextSession++);
-        SessionRow rest = row.withoutWill();
-        // One record, or the next leader could find the will in both rows and choose two members.
-        shard.journal()
-                .append(
-                        new ShardRecord.Combined(
-                                List.of(
-                                        new SessionSaved(due, true),
-                                        new SessionSaved(rest, false))));
-        session.replace(rest);
-        return due;
-    }
-
-    private void applyLimits(Client client, DurableSession session) {
-        session.outbox().setLimits(shard.settings().queue(client.id).of(client.principal));
-    }
-
     DurableSession restored(SessionRow row) {
         return DurableSession.restored(
                 row, shard.queues(), shard.settings().queue(row.clientId()).of(row.principal()));
     }
 
-    private void host(Client client, DurableSession session) {
+    void host(Client client, DurableSession session) {
         // First, because it reads the store and may fail.
         client.subscriber = new DurableSubscriber(shard, client, session);
         client.session = session;

@@ -46,12 +46,20 @@ public final class Client implements Watcher.Party {
     public Principal principal = Principal.ANONYMOUS;
     public boolean answered;
 
+    /** Set while its connection waits for its predecessors. */
+    public @Nullable Acceptance acceptance;
+
     /** When this leader last attached a connection. */
     public long attachedMillis;
 
     public @Nullable StreamReaders readers;
 
     private @Nullable DropHistory dropHistory;
+
+    /** Sends CONNACK once what it depends on is durable. */
+    public interface Acceptance {
+        void accept(boolean afterWills);
+    }
 
     /** The retained messages that are on their way to the session's new subscriptions. */
     public interface Feed {
@@ -140,6 +148,21 @@ public final class Client implements Watcher.Party {
 
     public boolean isConnected() {
         return channel != null;
+    }
+
+    /** After a change of leaders, its connection may not be announced yet. */
+    public boolean isLive() {
+        SessionRow row = row();
+        return channel != null || row != null && row.live();
+    }
+
+    /** The name of its connection; 0 if it is unknown. */
+    public long caller() {
+        SessionRow row = row();
+        if (row != null) {
+            return row.caller();
+        }
+        return channel == null ? 0 : channel.caller();
     }
 
     /** The connection, once it may be told anything; else null. */

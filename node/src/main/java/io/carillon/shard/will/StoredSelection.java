@@ -36,7 +36,7 @@ public record StoredSelection(ShardContext shard) {
     public record Choice(SharedSelection selection, @Nullable PublishSequence sequence) {}
 
     /** Deletes the row of a will, and the selection that it may have. */
-    static ShardRecord willRemoved(long session) {
+    public static ShardRecord willRemoved(long session) {
         // Storing a selection also writes the newest number, under packet identifier 0.
         return new ShardRecord.SessionRemoved(
                 session, List.of(deletion(session, 0), deletion(session, key(WILL))));

@@ -35,7 +35,8 @@ final class TestNode {
         this.id = id;
         this.loop = cluster.newLoop("cluster-" + id);
         this.shardLoop = cluster.newLoop("shards-" + id);
-        this.routes = new Routes(id, LANES, loop, _ -> false, (_, task) -> task.run(), () -> true);
+        this.routes =
+                new Routes(id, LANES, loop, _ -> false, (_, task) -> task.run(false), () -> true);
         this.trie = routes.trie();
         List<Interest> started = new ArrayList<>();
         loop.execute(

@@ -189,8 +189,9 @@ final class TestNode {
         }
 
         @Override
-        public void awaitReattach(int shard, Runnable task) {
-            cluster.execute(() -> sessions.awaitReattach(shard, others(), _ -> false, task));
+        public void awaitReattach(int shard, Reattached reattached) {
+            cluster.execute(
+                    () -> sessions.awaitReattach(shard, others(), Fencing.NONE, reattached));
         }
 
         private List<NodeId> others() {

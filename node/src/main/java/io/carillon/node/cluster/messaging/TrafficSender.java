@@ -14,7 +14,9 @@ import io.carillon.peers.Peers;
 import io.carillon.peers.PublishingBatch;
 import io.carillon.peers.UnreadableMessage;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -27,9 +29,16 @@ public final class TrafficSender implements Peers {
     /** A larger message goes alone: it gains nothing, and may be too large for its receiver. */
     private static final int MESSAGE_BYTES_MAX = 8 << 10;
 
+    private static final long FLUSH_MILLIS_MAX = 1_000;
+
     private record Open(PeerLink link, Delivery delivery, PublishingBatch batch) {}
 
     private final Map<NodeId, Open> open = new LinkedHashMap<>();
+
+    /** The nodes that were sent publications since the last flush. */
+    private final Set<NodeId> unflushed = new LinkedHashSet<>();
+
+    private CompletableFuture<Void> flushed = CompletableFuture.completedFuture(null);
 
     /** The next batch is likely to be as long as the last. */
     private int lastLength;
@@ -70,6 +79,24 @@ public final class TrafficSender implements Peers {
                 .thenApply(TrafficSender::decode);
     }
 
+    @Override
+    public CompletableFuture<Void> flush() {
+        for (NodeId node : unflushed) {
+            // Any response, also a refusal, follows the earlier messages.
+            flushed =
+                    CompletableFuture.allOf(
+                                    flushed,
+                                    sender.askInOrder(
+                                            node,
+                                            PeerMessageType.DONE,
+                                            new byte[0],
+                                            FLUSH_MILLIS_MAX))
+                            .exceptionally(_ -> null);
+        }
+        unflushed.clear();
+        return flushed;
+    }
+
     private static PeerMessage decode(byte[] bytes) {
         try {
             return PeerCodec.decode(bytes);
@@ -104,6 +131,7 @@ public final class TrafficSender implements Peers {
     /** Begins a new batch with it; false if it has to go alone. */
     private boolean open(NodeId to, Delivery delivery, Publishing publishing) {
         close(to);
+        unflushed.add(to);
         sender.flushAtTurnEnd();
         PeerLink link = sender.link(to);
         if (link == null

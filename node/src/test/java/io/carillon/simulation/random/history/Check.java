@@ -13,9 +13,7 @@ public enum Check {
     P8_BOUNDS,
     P9_FAILOVER,
     /** A will does not follow or overwrite what a later connection of its client publishes. */
-    WILL_ORDER,
-    /** It may do so if the client reconnects before the will is stored. */
-    KNOWN_LATE_WILL(false),
+    P13_WILL_ORDER,
     /** An MQTT 5.0 resend is overtaken if its rejection was lost with the connection. */
     KNOWN_UNSEEN_REJECTION(false),
     /** Subscribers and the retained store may order concurrent writes to one topic differently. */

@@ -12,7 +12,6 @@ import io.carillon.simulation.random.client.Clients;
 import io.carillon.simulation.random.client.Connection;
 import io.carillon.simulation.random.client.Connection.End;
 import io.carillon.simulation.random.client.Options;
-import io.carillon.simulation.random.history.Check;
 import io.carillon.simulation.random.history.Excuse;
 import io.carillon.simulation.random.history.Findings;
 import io.carillon.simulation.random.history.Inbox;
@@ -149,21 +148,19 @@ public final class DeviceStatus implements Workload {
         for (Client device : devices) {
             WillCheck wills = new WillCheck(run, findings, dashboard, device);
             wills.check();
-            device.connections.forEach(each -> checkOrder(findings, wills, each));
+            device.connections.forEach(each -> checkOrder(findings, each));
             checkRetained(findings, wills, device);
         }
         DeliveryCheck.subscriber(run, findings, dashboard, QueueModel.LOSSLESS);
     }
 
-    private void checkOrder(Findings findings, WillCheck wills, Connection connection) {
+    private void checkOrder(Findings findings, Connection connection) {
         Inbox inbox = dashboard.session().inbox;
         Connection next = connection.successor();
         if (inbox.has(connection.will)
                 && births.get(next) instanceof Published birth
                 && inbox.has(birth)) {
             findings.owe(Obligation.WILL_ORDER)
-                    .unlessKnown(
-                            next.openedAt < wills.publishedBy(connection), Check.KNOWN_LATE_WILL)
                     .require(
                             position(connection.will) < position(birth),
                             connection.will,
@@ -208,14 +205,6 @@ public final class DeviceStatus implements Workload {
                                                         ? birth.acceptedBy()
                                                         : wills.publishedBy(last)),
                         Excuse.NODE_FAULT)
-                .unlessKnown(
-                        device.connections.stream()
-                                .anyMatch(
-                                        each ->
-                                                each.number < last.number
-                                                        && each.will.equals(status)
-                                                        && last.openedAt < wills.publishedBy(each)),
-                        Check.KNOWN_LATE_WILL)
                 .require(
                         expected.equals(status),
                         "the status of",

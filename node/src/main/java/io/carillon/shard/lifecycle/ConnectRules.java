@@ -1,0 +1,89 @@
+package io.carillon.shard.lifecycle;
+
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Will;
+import io.carillon.record.Principal;
+import io.carillon.record.SessionRow;
+import io.carillon.session.SessionBytes;
+import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.state.Client;
+import io.carillon.shard.state.ShardContext;
+
+/** The checks that a CONNECT passes at its shard before it changes anything. */
+record ConnectRules(ShardContext shard) {
+    /** Refuses a client ID that belongs to the broker or to another user. */
+    boolean isTaken(Client client, AttachRequest request) {
+        if (!client.kind().acceptsConnection()) {
+            request.channel()
+                    .refused(
+                            ReasonCode.CLIENT_IDENTIFIER_NOT_VALID,
+                            "the client ID belongs to "
+                                    + client.requireSubscriber().describe()
+                                    + "; choose another");
+            return true;
+        }
+        if (isAnothers(client, request.principal())) {
+            request.channel()
+                    .refused(
+                            ReasonCode.NOT_AUTHORIZED,
+                            "the client id is in use by another user; choose another client id");
+            return true;
+        }
+        return false;
+    }
+
+    /** The devices of a dead node return without a probe. */
+    boolean mayBeConnected(Client client) {
+        SessionRow row = client.row();
+        return client.isLive()
+                && (row == null
+                        || row.caller() == 0
+                        || shard.routeAnnouncer().isThere(row.caller()));
+    }
+
+    /** Whether the CONNECT deletes the session, shortens its life or cancels a delayed will. */
+    boolean discardsState(Client client, AttachRequest request) {
+        SessionRow row = client.row();
+        return row != null
+                && row.durable()
+                && (request.cleanStart()
+                        || request.sessionExpirySeconds() < row.expirySeconds()
+                        || row.willDelaySeconds() > 0);
+    }
+
+    /** Refuses a session that would be new if there is no room for it. */
+    boolean isOneTooMany(AttachRequest request) {
+        if (shard.settings().isExempt(request.clientId())) {
+            return false;
+        }
+        Will will = request.will();
+        long bytes =
+                SessionBytes.of(
+                        request.clientId(),
+                        request.principal(),
+                        will == null ? 0 : will.message().bytes());
+        String user = request.principal().userName();
+        String limit = shard.sessionQuota().exceededBy(bytes, user);
+        if (limit == null) {
+            return false;
+        }
+        shard.metrics().sessionsRefused.increment();
+        request.channel()
+                .refused(
+                        ReasonCode.QUOTA_EXCEEDED,
+                        "persistent sessions have reached their size limit (" + limit + ")");
+        return true;
+    }
+
+    /**
+     * A live connection is taken over, a durable session resumed, by the same user; by any if they
+     * are nobody's.
+     */
+    private boolean isAnothers(Client client, Principal other) {
+        SessionRow row = client.row();
+        Principal owner = client.isConnected() || row == null ? client.principal : row.principal();
+        return owner.userName() != null
+                && !owner.userName().equals(other.userName())
+                && !shard.settings().sessions().forAnyUser();
+    }
+}

@@ -1,0 +1,184 @@
+package io.carillon.shard.lifecycle;
+
+import io.carillon.metadata.Capability;
+import io.carillon.mqtt.packet.Will;
+import io.carillon.record.SessionRow;
+import io.carillon.record.ShardRecord.SessionSaved;
+import io.carillon.session.DurableSession;
+import io.carillon.shard.connection.ConnectionState;
+import io.carillon.shard.connection.ConnectionState.Phase;
+import io.carillon.shard.connection.ConnectionState.WillState;
+import io.carillon.shard.state.Client;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.will.StoredSelection;
+import io.carillon.shard.will.StoredWills;
+import io.carillon.storage.StorageException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the rows equal to {@link ConnectionState#stored}. A will is in its session's row or in one
+ * of its own. The changes of a turn are committed together, so it is never in both.
+ */
+record WillRows(ShardContext shard, Sessions sessions) {
+    /** The connection that a client's own row and channel stand for; null if there is none. */
+    static @Nullable ConnectionState stateOf(@Nullable Client client) {
+        if (client == null) {
+            return null;
+        }
+        SessionRow row = client.row();
+        WillState will =
+                row == null || !row.hasWill()
+                        ? WillState.NONE
+                        : armed(row.durable(), row.willDelaySeconds());
+        if (client.isLive()) {
+            return new ConnectionState(
+                    client.attachment,
+                    client.channel != null && !client.answered ? Phase.PENDING : Phase.OPEN,
+                    will);
+        }
+        return will == WillState.NONE
+                ? null
+                : new ConnectionState(client.attachment, Phase.ENDED, WillState.DELAYED);
+    }
+
+    static WillState armed(boolean durable, long delaySeconds) {
+        return durable && delaySeconds > 0 ? WillState.DELAYED : WillState.ARMED;
+    }
+
+    /** The connection of a will's own row. A standalone node has none left after a restart. */
+    ConnectionState stateOf(SessionRow row) {
+        long mark = row.detachedAtMillis();
+        boolean closing = mark == SessionRow.CLOSING || mark == SessionRow.CLOSING_SUSPENDED;
+        boolean suspended = mark == SessionRow.SUSPENDED || mark == SessionRow.CLOSING_SUSPENDED;
+        if (!row.hasWill()) {
+            return new ConnectionState(row.attachment(), Phase.ENDED, WillState.SPENT);
+        }
+        return new ConnectionState(
+                row.attachment(),
+                closing && shard.settings().isClustered() ? Phase.CLOSING : Phase.ENDED,
+                suspended ? WillState.SUSPENDED : WillState.ARMED);
+    }
+
+    private long markOf(ConnectionState stored) {
+        boolean closing = stored.phase() == Phase.CLOSING;
+        if (stored.will() == WillState.SUSPENDED) {
+            return closing ? SessionRow.CLOSING_SUSPENDED : SessionRow.SUSPENDED;
+        }
+        return closing
+                ? SessionRow.CLOSING
+                : Math.max(SessionRow.CLOSING_SUSPENDED + 1, shard.now());
+    }
+
+    /** Moves, rewrites or deletes the will of a connection that enters the next state. */
+    void change(@Nullable Client client, FormerConnection former, ConnectionState next) {
+        ConnectionState before = former.state;
+        if (before.hasWillInSession() && client != null) {
+            if (next.will() == WillState.NONE) {
+                dropFromSession(client);
+            } else if (!next.hasWillInSession()) {
+                moveOut(client, former, next);
+            }
+        } else if (former.row != null && before.will() != WillState.NONE) {
+            if (next.will() == WillState.DELAYED) {
+                moveBack(former);
+            } else if (next.will() == WillState.NONE) {
+                delete(former);
+            } else if (!Objects.equals(before.stored(), next.stored())) {
+                write(former, next);
+            } else if (next.will() == WillState.STALLED || next.will() == WillState.SPENT) {
+                former.row = former.row().leavingWill();
+            }
+        }
+    }
+
+    private void dropFromSession(Client client) {
+        if (client.session != null) {
+            save(client.session, client.session.row().withoutWill());
+        } else if (client.willRow != null) {
+            client.willRow = client.willRow.withoutWill();
+        }
+        shard.sessionQuota().count(client);
+    }
+
+    private void moveOut(Client client, FormerConnection former, ConnectionState next) {
+        if (client.session != null) {
+            moveOut(client.session, former, next);
+            shard.sessionQuota().count(client);
+            return;
+        }
+        former.row = client.willRow;
+        // After a restart, a standalone node takes the unchanged row for a due will.
+        if (shard.settings().isClustered()) {
+            write(former, next);
+        }
+        client.willRow = null;
+    }
+
+    void moveOut(DurableSession session, FormerConnection former, ConnectionState next) {
+        SessionRow rest = session.row().withoutWill();
+        former.row = readIfPossible(session.row(), next).willOnly(0);
+        write(former, next);
+        shard.journal().append(new SessionSaved(rest, false));
+        session.replace(rest);
+    }
+
+    /** Its delay starts again. */
+    private void moveBack(FormerConnection former) {
+        Client client = sessions.find(former.clientId);
+        DurableSession session = client == null ? null : client.session;
+        Will will = StoredWills.read(shard, former.row()).will();
+        if (client != null
+                && session != null
+                && will != null
+                && Objects.equals(former.row().userName(), session.row().userName())) {
+            save(session, session.row().withWill(will));
+            sessions.willRestored(client);
+        }
+        delete(former);
+    }
+
+    /** A live row is about to be written by the step that ends or replaces its connection. */
+    private void save(DurableSession session, SessionRow row) {
+        if (!row.live()) {
+            shard.journal().append(new SessionSaved(row, false));
+        }
+        session.replace(row);
+    }
+
+    private void write(FormerConnection former, ConnectionState next) {
+        ConnectionState stored = Objects.requireNonNull(next.stored());
+        if (!shard.journal().leads()
+                || stored.will() == WillState.SUSPENDED
+                        && !shard.settings().features().allows(Capability.ORDERED_WILLS)) {
+            return;
+        }
+        SessionRow row =
+                next.will() == WillState.SPENT
+                        ? former.row().withoutWill()
+                        : readIfPossible(former.row(), next);
+        boolean opened = row.session() == 0;
+        row = (opened ? row.willOnly(sessions.nextNumber()) : row).detached(markOf(stored), 0);
+        // A parked will stays in memory only: the next leader could not tell whether it is late.
+        boolean spent = stored.will() == WillState.SPENT;
+        shard.journal().append(new SessionSaved(spent ? row.withoutWill() : row, opened));
+        former.row = spent ? row : StoredWills.connected(row);
+    }
+
+    private SessionRow readIfPossible(SessionRow row, ConnectionState next) {
+        try {
+            return StoredWills.read(shard, row);
+        } catch (StorageException e) {
+            if (next.will() != WillState.SUSPENDED && next.will() != WillState.PARKED) {
+                throw e;
+            }
+            return row.withoutWill(); // a will that gives way must not lock its client out
+        }
+    }
+
+    private void delete(FormerConnection former) {
+        if (former.row().session() != 0 && shard.journal().leads()) {
+            shard.journal().append(StoredSelection.willRemoved(former.row().session()));
+        }
+    }
+}
