@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Gatherers;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,8 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two rounds of each scenario, without its limits for throughput and delay. */
 @Tag("programs")
 final class ApplicationSuiteIT {
-    /** In a cluster, a will can overtake its own connection's unacknowledged messages. */
-    private static final Set<String> STANDALONE_ONLY = Set.of("status-crash", "sparkplug-death");
 
     private static final int CONCURRENT_SCENARIOS = 3;
 
@@ -33,25 +30,20 @@ final class ApplicationSuiteIT {
     void oneNodeServesEveryApplication() {
         try (ClusterNode node = new ClusterNode("node", Loopback.host(), folder, List.of())) {
             node.launch();
-            assertPass(Scenarios.ALL, List.of(node.awaitReady()));
+            assertPass(List.of(node.awaitReady()));
         }
     }
 
     @Test
     @Tag("cluster")
     void threeNodesServeClientsOnDifferentNodes() {
-        List<Scenario> scenarios =
-                Scenarios.ALL.stream()
-                        .filter(each -> !STANDALONE_ONLY.contains(each.name()))
-                        .toList();
+
         try (Cluster cluster = new Cluster(folder, Loopback.hosts(3), List.of())) {
-            cluster.tolerateStalls()
-                    .start()
-                    .checkWhileCalm(() -> assertPass(scenarios, cluster.nodes()));
+            cluster.tolerateStalls().start().checkWhileCalm(() -> assertPass(cluster.nodes()));
         }
     }
 
-    private static void assertPass(List<Scenario> scenarios, List<ClusterNode> nodes) {
+    private static void assertPass(List<ClusterNode> nodes) {
         Conditions conditions =
                 new Conditions(
                         nodes.stream().map(ClusterNode::mqtt).toList(),
@@ -60,7 +52,7 @@ final class ApplicationSuiteIT {
                         null);
         assertEquals(
                 List.of(),
-                scenarios.stream()
+                Scenarios.ALL.stream()
                         .gather(
                                 Gatherers.mapConcurrent(
                                         CONCURRENT_SCENARIOS, each -> failure(each, conditions)))

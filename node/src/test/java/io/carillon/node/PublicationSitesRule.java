@@ -25,7 +25,7 @@ final class PublicationSitesRule {
             case CLIENT, MQTT_SN, BRIDGE -> List.of("PublishFlow", "ExactlyOncePublishes");
             case API_TOKEN, API_ADMIN -> List.of("Publishing");
             case IMPORT_RETAINED -> List.of("ImportDecoder");
-            case WILL_AT_CONNECT, WILL -> List.of("Wills");
+            case WILL_AT_CONNECT, WILL -> List.of("DueWill");
             case DELAYED, PRESENCE -> List.of("ShardOutbox");
             case SPARKPLUG -> List.of("BirthCertificates");
             case SYS -> List.of("SysPublisher", "BridgeHostAdapter");

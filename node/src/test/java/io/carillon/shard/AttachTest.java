@@ -85,24 +85,26 @@ class AttachTest {
             assertNull(second.channel.attached);
             TestClient third = TestClient.ask(node, "c", options);
             node.run();
-            assertEquals(ReasonCode.SESSION_TAKEN_OVER, second.channel.closed);
+            assertNull(second.channel.closed, "its pipelined messages would overtake the first");
             assertNull(third.channel.attached);
             first.vanish();
+            assertEquals(ReasonCode.SESSION_TAKEN_OVER, second.channel.closed);
             assertTrue(third.channel.isOpen());
             assertNull(second.channel.attached);
             third.endSession();
         }
     }
 
-    /** A node that does not answer may be lost. */
     @Test
-    void aConnectionThatDoesNotSayThatItHasEndedIsNotWaitedForForEver() {
+    void aConnectionThatDoesNotReportItsEndIsWaitedForUntilItsSocketIsClosed() {
         TestClient first = TestClient.durable(node, "c");
         first.channel.whenClosed = attached -> {};
+        first.channel.stuck = true;
         TestClient second = TestClient.ask(node, "c", DURABLE);
-        node.advanceSeconds(8);
+        node.advanceSeconds(60);
         assertNull(second.channel.attached);
-        node.advanceSeconds(3);
+        first.channel.stuck = false;
+        node.advanceSeconds(2);
         assertTrue(second.sessionPresent());
     }
 

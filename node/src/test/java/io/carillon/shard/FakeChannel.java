@@ -35,6 +35,9 @@ final class FakeChannel implements ClientChannel {
     /** Whether it says that it takes no more. */
     boolean congested;
 
+    /** Its event loop does not get to closing it. */
+    boolean stuck;
+
     /** Its response to a probe; null if it cannot be asked. */
     @Nullable Liveness liveness;
 
@@ -92,7 +95,7 @@ final class FakeChannel implements ClientChannel {
 
     @Override
     public boolean isOpen() {
-        return refused == null && closed == null && !gone;
+        return stuck || refused == null && closed == null && !gone;
     }
 
     @Override

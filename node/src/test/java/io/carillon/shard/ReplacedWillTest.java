@@ -2,13 +2,16 @@ package io.carillon.shard;
 
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import io.carillon.loop.ManualClock;
 import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.peers.publish.NoPublisher;
 import io.carillon.record.Principal;
+import io.carillon.session.PublishOutcome;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.InternalQueues;
@@ -24,10 +27,11 @@ import io.carillon.topic.TopicTrie;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The will of a replaced connection, whose timer fires during an abandoned leadership transfer. */
+/** The will of a replaced connection, with a paused leadership or a full receiver. */
 class ReplacedWillTest {
 
     private static final int WAIT_MILLIS = 3_000;
@@ -66,6 +70,7 @@ class ReplacedWillTest {
     private static final class Subscribers extends NoPublisher {
         int wills;
         boolean inSync = true;
+        boolean full;
 
         @Override
         public boolean isInSync() {
@@ -74,8 +79,13 @@ class ReplacedWillTest {
 
         @Override
         public void publish(Publication publication, SharedSelection selection, Receipt receipt) {
-            wills++;
-            receipt.done(STORED);
+            wills += full ? 0 : 1;
+            receipt.done(full ? PublishOutcome.Reason.SINK_FULL.because("full") : STORED);
+        }
+
+        @Override
+        public void retry(Publication publication, SharedSelection selection, Receipt receipt) {
+            publish(publication, selection, receipt);
         }
     }
 
@@ -115,6 +125,48 @@ class ReplacedWillTest {
 
         assertEquals(0, loop.failures(), "failed tasks");
         assertEquals(expected, subscribers.wills);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"WITHOUT_WILL, 0", "UNANSWERED, 1"})
+    void aRejectedWillNeitherBlocksNorFollowsTheNextConnection(Detach.Cause end, int expected) {
+        subscribers.full = true;
+        loseConnection();
+        FakeChannel next = attach(null, 2);
+        subscribers.full = false;
+        run(5_000);
+        assertEquals(0, subscribers.wills);
+        shards.execute("device", next.attachment(), new Detach(end, -1, null));
+        run(5_000);
+        assertEquals(expected, subscribers.wills);
+    }
+
+    @Test
+    void aRejectedWillIsRetriedForTheNextConnection() {
+        subscribers.full = true;
+        loseConnection();
+        subscribers.full = false;
+        assertNotNull(attach(null, 2).attached);
+        assertEquals(1, subscribers.wills);
+    }
+
+    @Test
+    void aConnectionWhoseWillIsPublishedCannotAttachForAMinute() {
+        loseConnection();
+        run(50_000);
+        assertEquals(ReasonCode.SERVER_UNAVAILABLE, attach(null, 1).refused);
+        run(15_000);
+        assertNotNull(attach(null, 1).attached);
+    }
+
+    private void loseConnection() {
+        var _ = shards.open();
+        run(100);
+        shards.begin();
+        FakeChannel lost =
+                attach(new Will(TestNode.message("gone", "x"), QoS.AT_LEAST_ONCE, false, 0, -1), 1);
+        shards.execute("device", lost.attachment(), new Detach(false, -1));
+        run(100);
     }
 
     private FakeChannel attach(@Nullable Will will, long caller) {

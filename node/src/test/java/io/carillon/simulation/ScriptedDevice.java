@@ -3,6 +3,7 @@ package io.carillon.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.Message;
@@ -20,6 +21,7 @@ import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.Unsuback;
 import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.mqtt.packet.Will;
 import io.carillon.simulation.world.ClientCodec;
 import io.carillon.simulation.world.SimNode;
 import io.carillon.simulation.world.SimSocket;
@@ -38,6 +40,7 @@ final class ScriptedDevice implements SimSocket.Listener {
     final List<Integer> atQos0 = new ArrayList<>();
     final List<Integer> numbers = new ArrayList<>();
     boolean acknowledges = true;
+    boolean connected;
     boolean unsubscribed;
     int pings;
 
@@ -49,6 +52,17 @@ final class ScriptedDevice implements SimSocket.Listener {
             boolean clean,
             int keepAlive,
             int receiveMaximum) {
+        this(world, node, id, clean, keepAlive, receiveMaximum, null);
+    }
+
+    ScriptedDevice(
+            World world,
+            SimNode node,
+            String id,
+            boolean clean,
+            int keepAlive,
+            int receiveMaximum,
+            Will will) {
         this.world = world;
         MqttVersion version = receiveMaximum == 0 ? MqttVersion.V3_1_1 : MqttVersion.V5;
         socket = node.connect(this);
@@ -67,7 +81,7 @@ final class ScriptedDevice implements SimSocket.Listener {
                                 null,
                                 UserProperties.NONE,
                                 true);
-        send(new Connect(version, id, clean, keepAlive, null, null, null, properties));
+        send(new Connect(version, id, clean, keepAlive, will, null, null, properties));
         world.pass(100);
     }
 
@@ -131,6 +145,7 @@ final class ScriptedDevice implements SimSocket.Listener {
             }
             case Pubrec pubrec -> send(new Pubrel(pubrec.packetId()));
             case Pubrel pubrel -> send(new Pubcomp(pubrel.packetId()));
+            case Connack connack -> connected = !connack.reason().isError();
             case Pingresp _ -> pings++;
             case Unsuback _ -> unsubscribed = true;
             default -> {}

@@ -56,6 +56,10 @@ public final class Testbed {
                 "true");
     }
 
+    World world() {
+        return world;
+    }
+
     public InstantSource clock() {
         return world.clock();
     }

@@ -1,12 +1,9 @@
 package io.carillon.net.connect;
 
 import io.carillon.admission.Admission;
-import io.carillon.admission.Principals;
-import io.carillon.auth.AuthResult.Refused;
 import io.carillon.auth.Identity;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.OnEventLoop;
-import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Auth;
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.Connect;
@@ -39,11 +36,9 @@ import io.carillon.net.connection.ListenerInfo;
 import io.carillon.net.connection.NegotiatedOptions;
 import io.carillon.net.connection.Outbound;
 import io.carillon.net.connection.Stage;
-import io.carillon.net.listen.channel.ClientCertificate;
 import io.carillon.net.listen.channel.ContinuedChannel;
 import io.carillon.net.loop.EventLoopDelivery;
 import io.carillon.net.loop.NetCount;
-import io.carillon.net.loop.Timeouts;
 import io.carillon.net.publish.PublishFlow;
 import io.carillon.net.publish.PublishTarget;
 import io.carillon.net.subscribe.DurableLink;
@@ -56,16 +51,13 @@ import io.carillon.session.SessionCommand;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.Attached;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Serves a client that was let in, until the connection ends. */
 @OnEventLoop
 public final class ConnectedStage implements Stage {
-    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net");
+
     private static final Pingresp PINGRESP = new Pingresp();
     private static final String MISSED =
             "this node was partitioned from the cluster: messages may be missing; subscribe again";
@@ -81,11 +73,8 @@ public final class ConnectedStage implements Stage {
     private final @Nullable KeepAlive keepAlive;
     private final boolean hasWill;
     private final @Nullable ExternalSubscriptions external;
-    private final @Nullable SourceReview sourceReview;
-    private @Nullable ProofExpiry proofExpiry;
-    private final @Nullable PublishTarget usersWill;
+    private final ClientCredentials credentials;
     private @Nullable PublishFlow publish;
-    private @Nullable ReAuthentication reAuthentication;
 
     private @Nullable PublishWait publishWait;
 
@@ -94,7 +83,7 @@ public final class ConnectedStage implements Stage {
     private final int receiveMaximum;
     private final long sinceMillis;
     private boolean heard;
-    private boolean willWithdrawn;
+
     private boolean autoSubscribing;
 
     /** Something came in this turn that loops and shards have to follow. */
@@ -132,27 +121,14 @@ public final class ConnectedStage implements Stage {
         this.open = open;
         Will will = negotiated.connect().will();
         this.hasWill = will != null;
-        this.sourceReview =
-                SourceReview.appliesTo(client.identity())
-                        ? new SourceReview(
-                                connection,
-                                broker,
-                                client,
-                                will,
-                                new SourceReview.Listener(
-                                        this::renew,
-                                        this::withdrawWill,
-                                        session::permissionsChanged))
-                        : null;
+        this.credentials = new ClientCredentials(connection, broker, client, this, session, will);
+        SourceReview sourceReview = credentials.sourceReview();
         this.external =
                 sourceReview == null || client.identity().external() == null
                         ? null
                         : new ExternalSubscriptions(
                                 connection, broker, client, session, sourceReview);
-        this.usersWill =
-                will == null || client.identity().userName() == null
-                        ? null
-                        : new PublishTarget(will.message().topic(), will.qos(), will.retain());
+
         this.sessionExpirySecondsMax = broker.limits().sessionExpirySecondsMax();
         this.tellsReasons = negotiated.connect().properties().requestProblemInformation();
         this.receiveMaximum = negotiated.connect().properties().receiveMaximum();
@@ -168,21 +144,6 @@ public final class ConnectedStage implements Stage {
                         connection.listener(),
                         broker.limits().queue().of(client.principal()),
                         negotiated.keepAliveSeconds());
-        watchExpiry();
-    }
-
-    private void watchExpiry() {
-        Timeouts timeouts = connection.deliveryLoop().timeouts();
-        if (proofExpiry != null) {
-            timeouts.clear(proofExpiry);
-        }
-        proofExpiry =
-                ProofExpiry.start(
-                        timeouts,
-                        broker.clock().instant(),
-                        this::proofExpired,
-                        client.identity().grant().expiry(),
-                        ClientCertificate.end(connection.channel()));
     }
 
     /**
@@ -190,9 +151,7 @@ public final class ConnectedStage implements Stage {
      * no response to its first PUBLISH, and the next SUBACK is not for it.
      */
     void start() {
-        if (sourceReview != null) {
-            sourceReview.connected();
-        }
+        credentials.start();
         if (!broker.features().autoSubscribe().isEmpty()) {
             try {
                 SubscribeCommand command =
@@ -246,7 +205,7 @@ public final class ConnectedStage implements Stage {
         if (!demanding
                 && (packet instanceof Publish || packet instanceof Subscribe)
                 && broker.access().isReplicated()
-                && !confirmAccess(packet)) {
+                && !credentials.confirmAccess(packet)) {
             return;
         }
         switch (packet) {
@@ -276,7 +235,7 @@ public final class ConnectedStage implements Stage {
                 connection.write(PINGRESP);
             }
             case Disconnect goodbye -> disconnect(goodbye);
-            case Auth auth -> reAuthentication().auth(auth);
+            case Auth auth -> credentials.reAuthentication().auth(auth);
             // [MQTT-3.1.0-2] [MQTT3-3.1.0-2]
             case Connect _, Connack _, Suback _, Unsuback _, Pingresp _ ->
                     throw new ProtocolViolation(
@@ -322,76 +281,10 @@ public final class ConnectedStage implements Stage {
         session.unsubscribe(request);
     }
 
-    private boolean confirmAccess(Packet packet) {
-        if (!broker.access().isCurrent(client.identity())) {
-            new AccessWait(connection, broker, client.identity()).hold(packet);
-            return false;
-        }
-        review();
-        return !connection.isClosed();
-    }
-
-    private ReAuthentication reAuthentication() {
-        ReAuthentication current = reAuthentication;
-        if (current == null) {
-            current = new ReAuthentication(connection, broker, client, this::renew);
-            reAuthentication = current;
-        }
-        return current;
-    }
-
-    /** Applies the permissions and the expiry of new credentials. */
-    private void renew(Identity renewed) {
-        Identity before = client.identity();
-        Identity identity = renewed.withExternal(before.external());
-        client.renew(identity);
-        watchExpiry();
-        if (!identity.grant().hasPermissionsOf(before.grant())) {
-            session.permissionsChanged();
-            if (sourceReview != null) {
-                sourceReview.recheckTopics();
-            }
-            if (publish != null) {
-                publish.permissionsChanged();
-            }
-            boolean losesWill =
-                    usersWill != null && !usersWill.isAllowed(broker.access(), identity);
-            willWithdrawn |= losesWill;
-            // The connection enforces these topics, so telling the shard is not worth a reconnect.
-            boolean readsOtherTopics =
-                    broker.features().shards().allows(Capability.IDENTITY_RENEWAL)
-                            && !Objects.equals(
-                                    identity.grant().subscribe(), before.grant().subscribe());
-            if (losesWill
-                    || readsOtherTopics
-                    || !identity.grant().attributes().equals(before.grant().attributes())
-                    || !identity.grant().groups().equals(before.grant().groups())) {
-                renewAtShard();
-            }
-        }
-        review(); // a revocation may have just checked the previous identity
-    }
-
-    private void withdrawWill() {
-        willWithdrawn = true;
-        renewAtShard();
-    }
-
-    /** The shard publishes the will if this node fails, and applies limits by group. */
-    private void renewAtShard() {
-        if (broker.features().shards().allows(Capability.IDENTITY_RENEWAL)
-                || !broker.sessions().leadersChange()) {
-            broker.sessions()
-                    .execute(
-                            client.id(),
-                            client.attachment(),
-                            new SessionCommand.Renew(
-                                    Principals.ofSession(broker.access(), client.identity()),
-                                    willWithdrawn));
-        } else {
-            connection.close(
-                    ReasonCode.MAXIMUM_CONNECT_TIME,
-                    "these new permissions need a reconnect until the cluster's upgrade is finalized");
+    void permissionsChanged() {
+        session.permissionsChanged();
+        if (publish != null) {
+            publish.permissionsChanged();
         }
     }
 
@@ -461,15 +354,6 @@ public final class ConnectedStage implements Stage {
         return keepAlive == null ? 0 : keepAlive.seconds();
     }
 
-    /**
-     * Not "not authorized", which says that asking again is of no use: with a new proof the client
-     * is welcome. Source: MQTT 5.0, 3.14.2.1, 0xA0.
-     */
-    private void proofExpired() {
-        connection.count(NetCount.PROOFS_EXPIRED);
-        connection.close(ReasonCode.MAXIMUM_CONNECT_TIME, "the client's credentials have expired");
-    }
-
     @Override
     public void writable() {
         session.writable();
@@ -497,16 +381,7 @@ public final class ConnectedStage implements Stage {
         if (keepAlive != null) {
             keepAlive.stop();
         }
-        if (sourceReview != null) {
-            sourceReview.stop();
-            willWithdrawn |= sourceReview.isLoginWithdrawn();
-        }
-        if (proofExpiry != null) {
-            connection.deliveryLoop().timeouts().clear(proofExpiry);
-        }
-        if (reAuthentication != null) {
-            connection.deliveryLoop().timeouts().clear(reAuthentication);
-        }
+        credentials.stop();
         if (publish != null) {
             publish.ended();
         }
@@ -517,11 +392,10 @@ public final class ConnectedStage implements Stage {
                     isOutage(reason) ? DisconnectReason.NODE_LOST : why, keepAliveSeconds());
         }
         boolean presence = broker.features().shards().presence().getAsBoolean();
-        // The shard's node may learn of a revocation later than this one.
-        boolean revoked = broker.access().accounts().isRevoked(client.identity());
+
         session.ended(
                 new SessionCommand.Detach(
-                        dropWill || revoked || willWithdrawn || isWillRevoked(),
+                        dropWill || credentials.forbidWill(),
                         sessionExpirySeconds,
                         presence ? why : null));
     }
@@ -532,20 +406,6 @@ public final class ConnectedStage implements Stage {
                 && (reason == ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR
                         || reason == ReasonCode.SERVER_UNAVAILABLE
                         || reason == ReasonCode.SERVER_BUSY);
-    }
-
-    /** The shard checks wills too, but a leader of release 5675f2ef may miss a user's rules. */
-    private boolean isWillRevoked() {
-        if (usersWill == null
-                || !broker.access().hasStoredUsers()
-                || usersWill.isAllowed(broker.access(), client.identity())) {
-            return false;
-        }
-        LOG.info(
-                "dropping the will of client {}: it may not publish to {}",
-                client.id(),
-                usersWill.topic());
-        return true;
     }
 
     @Override
@@ -619,12 +479,7 @@ public final class ConnectedStage implements Stage {
     /** Ends the connection soon if the client would not be let in any more. */
     @AnyThread
     public void review() {
-        Refused gone = broker.access().whyExpelled(client.identity());
-        if (gone != null) {
-            connection.run(() -> connection.expel(gone.reason(), gone.cause()));
-        } else if (sourceReview != null) {
-            sourceReview.reviewIfNeeded();
-        }
+        credentials.review();
     }
 
     /**

@@ -5,7 +5,6 @@ import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.OnEventLoop;
-import io.carillon.mqtt.codec.MalformedPacket;
 import io.carillon.mqtt.codec.PacketDecoder;
 import io.carillon.mqtt.codec.Side;
 import io.carillon.mqtt.packet.MqttVersion;
@@ -25,7 +24,6 @@ import io.carillon.net.loop.NetCount;
 import io.carillon.record.Principal;
 import io.carillon.session.DropHistory;
 import io.carillon.session.DropRecord;
-import io.carillon.session.ProtocolViolation;
 import io.carillon.session.Watcher;
 import io.carillon.shard.api.Attached;
 import io.netty.buffer.ByteBuf;
@@ -40,18 +38,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way between the bytes of one client and the {@link Stage} that handles its packets: decodes,
- * catches what is wrong with a packet in one place, and ends the connection once.
+ * One client's socket, with its reader, its writer and the {@link Stage} that handles its packets.
+ * Ends the connection once.
  */
 @OnEventLoop
 public final class ClientConnection implements Watcher.Party {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net");
-
-    /** Of a packet that is not whole; with less a client does no harm. */
-    private static final int UNFINISHED_FREE_BYTES = 8 << 10;
-
-    /** What was read ahead is handled in turns of this size, each of which may pause it again. */
-    private static final int TURN_BYTES = 64 << 10;
 
     private static final AtomicIntegerFieldUpdater<ClientConnection> TOLD_TO_CLOSE =
             AtomicIntegerFieldUpdater.newUpdater(ClientConnection.class, "toldToClose");
@@ -61,26 +53,22 @@ public final class ClientConnection implements Watcher.Party {
     private final ChannelHandlerContext context;
     private final Registry registry;
     private final PacketDecoder decoder;
-    private final Input input;
+    private final PacketReader reader;
     private final Outbound out;
-    private final ReadGate gate;
+
     private final Broker broker;
-    private volatile boolean holdsPublish;
+
     private volatile boolean awaitsAuthorization;
     private @Nullable SlowReader slowReader;
-    private @Nullable Lookahead lookahead;
+
     private Stage stage;
     private @Nullable DropHistory dropHistory;
-    private @Nullable Packet putBack;
-    private boolean processing;
+
     private long bytesIn;
     private long messagesIn;
     private long messagesOut;
     private long pingedNanos;
     private volatile boolean closed;
-
-    /** How the client has gone, while what it sent before that is still handled. */
-    private @Nullable String gone;
 
     /** 1 once somebody told it to close. */
     private volatile int toldToClose;
@@ -106,9 +94,9 @@ public final class ClientConnection implements Watcher.Party {
         this.context = context;
         this.registry = registry;
         this.decoder = new PacketDecoder(broker.decoderLimits(), broker.clock(), Side.SERVER);
-        this.input = new Input(decoder);
+
         this.out = new Outbound(context, deliveryLoop, broker);
-        this.gate = new ReadGate(context.channel(), this::resume);
+        this.reader = new PacketReader(this, decoder);
         this.pingedNanos = nowNanos();
         this.stage = firstStage.apply(this);
     }
@@ -140,16 +128,6 @@ public final class ClientConnection implements Watcher.Party {
         return out;
     }
 
-    /** True while a received message waits for its batch. */
-    @AnyThread
-    public boolean holdsPublish() {
-        return holdsPublish;
-    }
-
-    public void setHoldsPublish(boolean holds) {
-        holdsPublish = holds;
-    }
-
     /** True while a received packet waits for an external source. */
     @AnyThread
     public boolean awaitsAuthorization() {
@@ -157,11 +135,11 @@ public final class ClientConnection implements Watcher.Party {
     }
 
     void updateAwaitsAuthorization() {
-        awaitsAuthorization = gate.isShutFor(ReadGate.Reason.AUTHORIZING);
+        awaitsAuthorization = reader.gate.isShutFor(ReadGate.Reason.AUTHORIZING);
     }
 
     public ReadGate gate() {
-        return gate;
+        return reader.gate;
     }
 
     public boolean isClosed() {
@@ -266,6 +244,10 @@ public final class ClientConnection implements Watcher.Party {
         return DropHistory.newestFirst(dropHistory);
     }
 
+    Stage stage() {
+        return stage;
+    }
+
     /** From now on packets go there. */
     public void stage(Stage next) {
         stage = next;
@@ -283,26 +265,26 @@ public final class ClientConnection implements Watcher.Party {
 
     /** Whether the client has closed its socket, and its last packets are still to be processed. */
     public boolean isClientGone() {
-        return gone != null;
+        return reader.isClientGone();
     }
 
     public boolean hasPendingPublish() {
-        return input.contains(Input.PUBLISH);
+        return reader.input.contains(Input.PUBLISH);
     }
 
     public boolean hasPendingQos2Publish() {
-        return input.containsQos2Publish();
+        return reader.input.containsQos2Publish();
     }
 
     /** The client has disconnected normally, behind a packet that is still held. */
     public boolean leftBehindHeldPacket() {
-        return (gate.isShutFor(ReadGate.Reason.AUTHORIZING)
-                        || gate.isShutFor(ReadGate.Reason.ORDERING))
-                && input.containsNormalDisconnect();
+        return (reader.gate.isShutFor(ReadGate.Reason.AUTHORIZING)
+                        || reader.gate.isShutFor(ReadGate.Reason.ORDERING))
+                && reader.input.containsNormalDisconnect();
     }
 
     public boolean hasPendingDisconnect() {
-        return input.contains(Input.DISCONNECT);
+        return reader.input.contains(Input.DISCONNECT);
     }
 
     // What happens to the channel.
@@ -321,136 +303,21 @@ public final class ClientConnection implements Watcher.Party {
         int count = bytes.readableBytes();
         bytesIn += count;
         deliveryLoop.counts().add(NetCount.BYTES_RECEIVED, count);
-        input.add(bytes, context.alloc());
-        process();
+        reader.received(bytes);
     }
 
-    /** Handles the packets that were read, as far as the gate lets them. */
-    private void process() {
-        if (processing) {
-            return;
-        }
-        processing = true;
-        try {
-            int turnEnd = lookahead == null ? 0 : input.bytes() - TURN_BYTES;
-            while (!closed && gate.isOpen()) {
-                Packet packet = nextPacket();
-                if (packet == null) {
-                    break;
-                }
-                stage.packet(packet);
-                if (turnEnd > 0 && input.bytes() < turnEnd && !closed) {
-                    turnEnd = input.bytes() - TURN_BYTES;
-                    stage.turnEnded();
-                }
-            }
-            if (isPaused() && lookahead().paused()) {
-                handleUrgent();
-            }
-        } catch (MalformedPacket e) { // [MQTT-3.1.4-1] [MQTT3-3.1.4-1]
-            closeForProtocolError(e.reason(), String.valueOf(e.getMessage()));
-        } catch (ProtocolViolation e) {
-            closeForProtocolError(e.reason(), String.valueOf(e.getMessage()));
-        } catch (RuntimeException e) {
-            failed(e);
-        } finally {
-            processing = false;
-            if (closed) {
-                input.clear();
-            } else {
-                input.trim();
-                if (gate.isShutFor(ReadGate.Reason.CONNECTING) && !input.isEmpty()) {
-                    gate.stopReading();
-                }
-            }
-            tellMemory();
-        }
-        if (gone != null && gate.isOpen()) {
-            closeSilently(gone);
-        }
+    public void turnEnded() {
+        reader.turnEnded();
     }
 
-    private boolean isPaused() {
-        return !gate.isOpen() && !closed && !gate.isShutFor(ReadGate.Reason.CONNECTING);
-    }
-
-    private Lookahead lookahead() {
-        if (lookahead == null) {
-            lookahead = new Lookahead(this, input, stage.keepAliveSeconds());
-        }
-        return lookahead;
-    }
-
-    private void handleUrgent() {
-        Packet packet;
-        while (!closed && (packet = observed(input.nextUrgent())) != null) {
-            stage.packet(packet);
-        }
-        if (gate.isOpen()) {
-            deliveryLoop.post(this::resume);
-        }
-    }
-
-    private @Nullable Packet nextPacket() throws MalformedPacket {
-        Packet packet = putBack;
-        if (packet != null) {
-            putBack = null;
-            return packet;
-        }
-        return observed(input.next());
-    }
-
-    private @Nullable Packet observed(@Nullable Packet packet) {
-        if (packet != null) {
-            deliveryLoop.received().add(packet);
-            out.received(packet);
-            Watcher watcher = deliveryLoop.watcher();
-            if (watcher != null) {
-                watcher.packet(this, true, packet);
-            }
-        }
-        return packet;
+    /** The socket has closed. The packets that it delivered are still handled. */
+    public void lost(String cause) {
+        reader.lost(cause);
     }
 
     /** Hands the current packet to the stage again when the gate reopens. */
     public void putBack(Packet packet) {
-        putBack = packet;
-    }
-
-    /** What waits for the client, or for us once there is no client, has a bound for all. */
-    private void tellMemory() {
-        int waiting = input.tell(deliveryLoop.memory(), gone == null && !gate.isOpen());
-        if (waiting > UNFINISHED_FREE_BYTES && deliveryLoop.memory().unfinishedFull()) {
-            closeForMemory();
-        }
-    }
-
-    /** Very many have begun large packets at once: a client that sends more of one has to go. */
-    private void closeForMemory() {
-        count(NetCount.UNFINISHED_PACKETS);
-        close(
-                ReasonCode.QUOTA_EXCEEDED,
-                "the memory limit for partially received packets is exceeded");
-    }
-
-    /** The gate is open again: what was read meanwhile is handled in a turn of its own. */
-    private void resume() {
-        if (!processing) {
-            process();
-            turnEnded();
-        }
-    }
-
-    public void turnEnded() {
-        if (!closed) {
-            stage.turnEnded();
-        }
-        if (isPaused()) { // perhaps since just now
-            process();
-            if (!closed) {
-                stage.turnEnded();
-            }
-        }
+        reader.putBack(packet);
     }
 
     public void writabilityChanged() {
@@ -509,12 +376,6 @@ public final class ClientConnection implements Watcher.Party {
 
     // The end.
 
-    /** The client sent what it may not [MQTT-4.13.1-1] [MQTT3-4.8.0-1]. */
-    private void closeForProtocolError(ReasonCode reason, String cause) {
-        deliveryLoop.counts().increment(NetCount.PROTOCOL_ERRORS);
-        close(reason, cause);
-    }
-
     /** We have a bug: it costs this connection [MQTT3-4.8.0-2] and no other. */
     public void failed(RuntimeException e) {
         count(NetCount.FAILURES);
@@ -569,25 +430,6 @@ public final class ClientConnection implements Watcher.Party {
         }
     }
 
-    /**
-     * The network connection is gone. What came before that counts, however long it has to wait:
-     * devices send all they have, say goodbye and close at once.
-     */
-    public void lost(String cause) {
-        if (closed || gone != null) {
-            return;
-        }
-        if (gate.isOpen() || (input.isEmpty() && putBack == null) || !stage.outlivesClient()) {
-            closeSilently(cause);
-        } else {
-            gone = cause;
-            tellMemory();
-            if (gate.isShutFor(ReadGate.Reason.ORDERING)) {
-                turnEnded(); // before its next connection takes over
-            }
-        }
-    }
-
     /** Ends the connection soon; returns false if it has ended, or was told to already. */
     @AnyThread
     public boolean closeLater(ReasonCode reason, String cause) {
@@ -618,17 +460,12 @@ public final class ClientConnection implements Watcher.Party {
         if (slowReader != null) {
             slowReader.stop();
         }
-        if (lookahead != null) {
-            lookahead.stop();
-        }
+
         try {
             stage.ended(reason);
         } finally {
             out.close();
-            if (!processing) {
-                input.clear();
-                input.tell(deliveryLoop.memory(), false);
-            }
+            reader.stop();
         }
     }
 

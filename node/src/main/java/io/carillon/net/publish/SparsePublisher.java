@@ -58,7 +58,6 @@ final class SparsePublisher {
     /** The route returns true if the message awaits its outcome. */
     void hold(BooleanSupplier route) {
         held = route;
-        connection.setHoldsPublish(true);
         if (!connection
                 .deliveryLoop()
                 .batcher()
@@ -84,7 +83,6 @@ final class SparsePublisher {
         } catch (RuntimeException e) {
             connection.failed(e);
         }
-        connection.setHoldsPublish(false);
     }
 
     /** The client has all its acknowledgements. */

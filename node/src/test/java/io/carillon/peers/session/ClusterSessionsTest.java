@@ -356,13 +356,18 @@ class ClusterSessionsTest {
     }
 
     @Test
-    void aNodeThatDoesNotSayWhomItHasIsWaitedForAsLongAsItMayGoOn() {
+    void aNodeThatDoesNotAnnounceItsConnectionsIsWaitedForUntilItIsFenced() {
         TestConnection old = connect(second, "c", Options.TRANSIENT);
         second.refuses = true;
-        TestConnection next = askAtTheNextLeader("c", Options.TRANSIENT);
-        cluster.advanceMillis(7_400);
+        cluster.canFence = false;
+        TestConnection refused = askAtTheNextLeader("c", Options.TRANSIENT);
+        cluster.advanceMillis(60_000);
+        assertEquals(ReasonCode.SERVER_UNAVAILABLE, refused.refused);
+        TestConnection next = TestConnection.ask(first, "c", Options.TRANSIENT);
+        cluster.advanceMillis(2_000);
         assertFalse(next.isIn());
-        cluster.advanceMillis(200);
+        cluster.canFence = true;
+        cluster.advanceMillis(1_100);
         assertTrue(next.isIn());
         second.refuses = false;
         cluster.advanceMillis(1_000);

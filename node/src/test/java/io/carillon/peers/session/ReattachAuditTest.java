@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A node that others may have given up, and the clients that came elsewhere meanwhile. */
 class ReattachAuditTest {
     /** As long as a node that does not announce its connections is waited for. */
-    private static final long ROLL_MILLIS = 10_000;
 
     private final TestCluster cluster = TestCluster.of(3, 2);
     private final TestNode first = cluster.nodes.get(0);
@@ -152,7 +151,7 @@ class ReattachAuditTest {
         cluster.elect(shard, first);
         cluster.run();
         assertFalse(isSettled(second));
-        cluster.advanceMillis(ROLL_MILLIS);
+        cluster.advanceMillis(TestNode.FENCE_MILLIS + 100);
         assertTrue(isSettled(second));
     }
 

@@ -15,6 +15,9 @@ final class TestCluster {
     final List<Replicas> shards = new ArrayList<>();
     final List<TestNode> nodes = new ArrayList<>();
 
+    /** Whether a silent node's lease can be ended. */
+    boolean canFence = true;
+
     private TestCluster(int shardCount) {
         for (int i = 0; i < shardCount; i++) {
             shards.add(new Replicas(i));

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** One node of a {@link TestCluster}: its shards, its sessions, its ways to the others. */
 final class TestNode {
     static final long CONNECT_MILLIS = 10_000;
+    static final long FENCE_MILLIS = 10_000;
     static final long REATTACH_MILLIS = 5_000;
     static final int INFLIGHT_MAX = 8;
 
@@ -57,6 +58,9 @@ final class TestNode {
 
     /** Whether messages to others are refused, as if too much waited. */
     boolean refuses;
+
+    /** It stays a member, but its threads do not run. */
+    boolean stalled;
 
     TestNode(TestCluster all, String name, ManualClock clock, List<Replicas> replicas) {
         this.all = all;
@@ -121,7 +125,7 @@ final class TestNode {
     }
 
     List<ManualLoop> loops() {
-        return List.of(cluster, shardLoop, io);
+        return stalled ? List.of() : List.of(cluster, shardLoop, io);
     }
 
     /** Who leads a shard, as far as this node knows. */
@@ -191,7 +195,12 @@ final class TestNode {
         @Override
         public void awaitReattach(int shard, Reattached reattached) {
             cluster.execute(
-                    () -> sessions.awaitReattach(shard, others(), Fencing.NONE, reattached));
+                    () ->
+                            sessions.awaitReattach(
+                                    shard,
+                                    others(),
+                                    new Fencing(_ -> false, _ -> all.canFence),
+                                    reattached));
         }
 
         private List<NodeId> others() {

@@ -261,22 +261,38 @@ class WillsAcrossNodesTest {
     /** The same without a goodbye, and without a word of the node. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aConnectionThatIsReplacedHasItsWillPublished(boolean durable) {
+    void theWillOfAReplacedConnectionWaitsUntilItsSilentNodeIsFenced(boolean durable) {
         TestConnection.ask(second, "c", options(durable));
         cluster.run();
         TestConnection.ask(third, "c", Options.TRANSIENT);
-        runWithout(second);
-        second.kill();
-        cluster.nodes.remove(second);
-        cluster.advanceMillis(TestNode.REATTACH_MILLIS - 500);
+        second.stalled = true;
+        cluster.canFence = false;
+        cluster.advanceMillis(120_000);
         assertEquals(List.of(), wills());
-        cluster.advanceMillis(1_000);
+        cluster.canFence = true;
+        cluster.advanceMillis(2_000);
         assertEquals(List.of("c"), wills());
     }
 
-    private void runWithout(TestNode node) {
-        cluster.nodes.remove(node);
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFencedNodeKeepsTheClientsThatHaveNotReconnected(boolean durable) {
+        TestConnection client = TestConnection.ask(second, "c", options(durable));
         cluster.run();
-        cluster.nodes.add(node);
+        second.stalled = true;
+        cluster.depose(shard, Integer.MAX_VALUE);
+        cluster.elect(shard, third);
+        cluster.advanceMillis(60_000);
+        second.stalled = false;
+        cluster.advanceMillis(20_000);
+        assertEquals(1, third.metrics.reattachTimeouts.sum());
+        assertTrue(client.isIn());
+        assertEquals(List.of(), wills());
+    }
+
+    private void runWithout(TestNode node) {
+        node.stalled = true;
+        cluster.run();
+        node.stalled = false;
     }
 }

@@ -1,0 +1,219 @@
+package io.carillon.net.connect;
+
+import io.carillon.admission.Principals;
+import io.carillon.auth.AuthResult.Refused;
+import io.carillon.auth.Identity;
+import io.carillon.loop.AnyThread;
+import io.carillon.loop.OnEventLoop;
+import io.carillon.metadata.Capability;
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Will;
+import io.carillon.net.connection.Broker;
+import io.carillon.net.connection.Client;
+import io.carillon.net.connection.ClientConnection;
+import io.carillon.net.listen.channel.ClientCertificate;
+import io.carillon.net.loop.NetCount;
+import io.carillon.net.loop.Timeouts;
+import io.carillon.net.publish.PublishTarget;
+import io.carillon.net.subscribe.SessionLink;
+import io.carillon.session.SessionCommand;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Follows a connected client's credentials as they are renewed, expire or are revoked. */
+@OnEventLoop
+final class ClientCredentials {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net");
+
+    private final ClientConnection connection;
+    private final Broker broker;
+    private final Client client;
+    private final ConnectedStage stage;
+    private final @Nullable SourceReview sourceReview;
+    private final @Nullable PublishTarget usersWill;
+    private @Nullable ProofExpiry proofExpiry;
+    private @Nullable ReAuthentication reAuthentication;
+    private boolean willWithdrawn;
+
+    ClientCredentials(
+            ClientConnection connection,
+            Broker broker,
+            Client client,
+            ConnectedStage stage,
+            SessionLink session,
+            @Nullable Will will) {
+        this.connection = connection;
+        this.broker = broker;
+        this.client = client;
+        this.stage = stage;
+        this.sourceReview =
+                SourceReview.appliesTo(client.identity())
+                        ? new SourceReview(
+                                connection,
+                                broker,
+                                client,
+                                will,
+                                new SourceReview.Listener(
+                                        this::renew,
+                                        this::withdrawWill,
+                                        session::permissionsChanged))
+                        : null;
+        this.usersWill =
+                will == null || client.identity().userName() == null
+                        ? null
+                        : new PublishTarget(will.message().topic(), will.qos(), will.retain());
+        watchExpiry();
+    }
+
+    /** Null unless an external source decides for this client. */
+    @Nullable SourceReview sourceReview() {
+        return sourceReview;
+    }
+
+    void start() {
+        if (sourceReview != null) {
+            sourceReview.connected();
+        }
+    }
+
+    @AnyThread
+    void review() {
+        Refused gone = broker.access().whyExpelled(client.identity());
+        if (gone != null) {
+            connection.run(() -> connection.expel(gone.reason(), gone.cause()));
+        } else if (sourceReview != null) {
+            sourceReview.reviewIfNeeded();
+        }
+    }
+
+    void stop() {
+        if (sourceReview != null) {
+            sourceReview.stop();
+            willWithdrawn |= sourceReview.isLoginWithdrawn();
+        }
+        if (proofExpiry != null) {
+            connection.deliveryLoop().timeouts().clear(proofExpiry);
+        }
+        if (reAuthentication != null) {
+            connection.deliveryLoop().timeouts().clear(reAuthentication);
+        }
+    }
+
+    /** The shard's node may learn of a revocation later than this one. */
+    boolean forbidWill() {
+        return broker.access().accounts().isRevoked(client.identity())
+                || willWithdrawn
+                || isWillRevoked();
+    }
+
+    boolean confirmAccess(Packet packet) {
+        if (!broker.access().isCurrent(client.identity())) {
+            new AccessWait(connection, broker, client.identity()).hold(packet);
+            return false;
+        }
+        review();
+        return !connection.isClosed();
+    }
+
+    ReAuthentication reAuthentication() {
+        ReAuthentication current = reAuthentication;
+        if (current == null) {
+            current = new ReAuthentication(connection, broker, client, this::renew);
+            reAuthentication = current;
+        }
+        return current;
+    }
+
+    private void watchExpiry() {
+        Timeouts timeouts = connection.deliveryLoop().timeouts();
+        if (proofExpiry != null) {
+            timeouts.clear(proofExpiry);
+        }
+        proofExpiry =
+                ProofExpiry.start(
+                        timeouts,
+                        broker.clock().instant(),
+                        this::proofExpired,
+                        client.identity().grant().expiry(),
+                        ClientCertificate.end(connection.channel()));
+    }
+
+    /**
+     * Not "not authorized", which says that asking again is of no use: with a new proof the client
+     * is welcome. Source: MQTT 5.0, 3.14.2.1, 0xA0.
+     */
+    private void proofExpired() {
+        connection.count(NetCount.PROOFS_EXPIRED);
+        connection.close(ReasonCode.MAXIMUM_CONNECT_TIME, "the client's credentials have expired");
+    }
+
+    /** Applies the permissions and the expiry of new credentials. */
+    private void renew(Identity renewed) {
+        Identity before = client.identity();
+        Identity identity = renewed.withExternal(before.external());
+        client.renew(identity);
+        watchExpiry();
+        if (!identity.grant().hasPermissionsOf(before.grant())) {
+            stage.permissionsChanged();
+            if (sourceReview != null) {
+                sourceReview.recheckTopics();
+            }
+
+            boolean losesWill =
+                    usersWill != null && !usersWill.isAllowed(broker.access(), identity);
+            willWithdrawn |= losesWill;
+            // The connection enforces these topics, so telling the shard is not worth a reconnect.
+            boolean readsOtherTopics =
+                    broker.features().shards().allows(Capability.IDENTITY_RENEWAL)
+                            && !Objects.equals(
+                                    identity.grant().subscribe(), before.grant().subscribe());
+            if (losesWill
+                    || readsOtherTopics
+                    || !identity.grant().attributes().equals(before.grant().attributes())
+                    || !identity.grant().groups().equals(before.grant().groups())) {
+                renewAtShard();
+            }
+        }
+        review(); // a revocation may have just checked the previous identity
+    }
+
+    private void withdrawWill() {
+        willWithdrawn = true;
+        renewAtShard();
+    }
+
+    /** The shard publishes the will if this node fails, and applies limits by group. */
+    private void renewAtShard() {
+        if (broker.features().shards().allows(Capability.IDENTITY_RENEWAL)
+                || !broker.sessions().leadersChange()) {
+            broker.sessions()
+                    .execute(
+                            client.id(),
+                            client.attachment(),
+                            new SessionCommand.Renew(
+                                    Principals.ofSession(broker.access(), client.identity()),
+                                    willWithdrawn));
+        } else {
+            connection.close(
+                    ReasonCode.MAXIMUM_CONNECT_TIME,
+                    "these new permissions need a reconnect until the cluster's upgrade is finalized");
+        }
+    }
+
+    /** The shard checks wills too, but a leader of release 5675f2ef may miss a user's rules. */
+    private boolean isWillRevoked() {
+        if (usersWill == null
+                || !broker.access().hasStoredUsers()
+                || usersWill.isAllowed(broker.access(), client.identity())) {
+            return false;
+        }
+        LOG.info(
+                "dropping the will of client {}: it may not publish to {}",
+                client.id(),
+                usersWill.topic());
+        return true;
+    }
+}

@@ -1,0 +1,216 @@
+package io.carillon.net.connection;
+
+import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.codec.MalformedPacket;
+import io.carillon.mqtt.codec.PacketDecoder;
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.net.backpressure.ReadGate;
+import io.carillon.net.loop.NetCount;
+import io.carillon.session.ProtocolViolation;
+import io.carillon.session.Watcher;
+import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.Nullable;
+
+/** Decodes a connection's bytes and gives the packets to its stage, as far as the gate allows. */
+@OnEventLoop
+final class PacketReader {
+    /** Of a packet that is not whole; with less a client does no harm. */
+    private static final int UNFINISHED_FREE_BYTES = 8 << 10;
+
+    /** What was read ahead is handled in turns of this size, each of which may pause it again. */
+    private static final int TURN_BYTES = 64 << 10;
+
+    private final ClientConnection connection;
+    final Input input;
+    final ReadGate gate;
+    private @Nullable Lookahead lookahead;
+    private @Nullable Packet putBack;
+    private boolean processing;
+
+    /** How the client has gone, while what it sent before that is still handled. */
+    private @Nullable String gone;
+
+    PacketReader(ClientConnection connection, PacketDecoder decoder) {
+        this.connection = connection;
+        this.input = new Input(decoder);
+        this.gate = new ReadGate(connection.channel(), this::resume);
+    }
+
+    boolean isClientGone() {
+        return gone != null;
+    }
+
+    void putBack(Packet packet) {
+        putBack = packet;
+    }
+
+    void received(ByteBuf bytes) {
+        input.add(bytes, connection.channel().alloc());
+        process();
+    }
+
+    /** Handles the packets that were read, as far as the gate lets them. */
+    private void process() {
+        if (processing) {
+            return;
+        }
+        processing = true;
+        try {
+            int turnEnd = lookahead == null ? 0 : input.bytes() - TURN_BYTES;
+            while (!connection.isClosed() && gate.isOpen()) {
+                Packet packet = nextPacket();
+                if (packet == null) {
+                    break;
+                }
+                connection.stage().packet(packet);
+                if (turnEnd > 0 && input.bytes() < turnEnd && !connection.isClosed()) {
+                    turnEnd = input.bytes() - TURN_BYTES;
+                    connection.stage().turnEnded();
+                }
+            }
+            if (isPaused() && lookahead().paused()) {
+                handleUrgent();
+            }
+        } catch (MalformedPacket e) { // [MQTT-3.1.4-1] [MQTT3-3.1.4-1]
+            closeForProtocolError(e.reason(), String.valueOf(e.getMessage()));
+        } catch (ProtocolViolation e) {
+            closeForProtocolError(e.reason(), String.valueOf(e.getMessage()));
+        } catch (RuntimeException e) {
+            connection.failed(e);
+        } finally {
+            processing = false;
+            if (connection.isClosed()) {
+                input.clear();
+            } else {
+                input.trim();
+                if (gate.isShutFor(ReadGate.Reason.CONNECTING) && !input.isEmpty()) {
+                    gate.stopReading();
+                }
+            }
+            tellMemory();
+        }
+        if (gone != null && gate.isOpen()) {
+            connection.closeSilently(gone);
+        }
+    }
+
+    private boolean isPaused() {
+        return !gate.isOpen()
+                && !connection.isClosed()
+                && !gate.isShutFor(ReadGate.Reason.CONNECTING);
+    }
+
+    private Lookahead lookahead() {
+        if (lookahead == null) {
+            lookahead = new Lookahead(connection, input, connection.stage().keepAliveSeconds());
+        }
+        return lookahead;
+    }
+
+    private void handleUrgent() {
+        Packet packet;
+        while (!connection.isClosed() && (packet = observed(input.nextUrgent())) != null) {
+            connection.stage().packet(packet);
+        }
+        if (gate.isOpen()) {
+            connection.deliveryLoop().post(this::resume);
+        }
+    }
+
+    private @Nullable Packet nextPacket() throws MalformedPacket {
+        Packet packet = putBack;
+        if (packet != null) {
+            putBack = null;
+            return packet;
+        }
+        return observed(input.next());
+    }
+
+    private @Nullable Packet observed(@Nullable Packet packet) {
+        if (packet != null) {
+            connection.deliveryLoop().received().add(packet);
+            connection.out().received(packet);
+            Watcher watcher = connection.deliveryLoop().watcher();
+            if (watcher != null) {
+                watcher.packet(connection, true, packet);
+            }
+        }
+        return packet;
+    }
+
+    /** What waits for the client, or for us once there is no client, has a bound for all. */
+    private void tellMemory() {
+        int waiting =
+                input.tell(connection.deliveryLoop().memory(), gone == null && !gate.isOpen());
+        if (waiting > UNFINISHED_FREE_BYTES
+                && connection.deliveryLoop().memory().unfinishedFull()) {
+            closeForMemory();
+        }
+    }
+
+    /** Very many have begun large packets at once: a client that sends more of one has to go. */
+    private void closeForMemory() {
+        connection.count(NetCount.UNFINISHED_PACKETS);
+        connection.close(
+                ReasonCode.QUOTA_EXCEEDED,
+                "the memory limit for partially received packets is exceeded");
+    }
+
+    /** The gate is open again: what was read meanwhile is handled in a turn of its own. */
+    private void resume() {
+        if (!processing) {
+            process();
+            turnEnded();
+        }
+    }
+
+    void turnEnded() {
+        if (!connection.isClosed()) {
+            connection.stage().turnEnded();
+        }
+        if (isPaused()) { // perhaps since just now
+            process();
+            if (!connection.isClosed()) {
+                connection.stage().turnEnded();
+            }
+        }
+    }
+
+    /**
+     * The network connection is gone. What came before that counts, however long it has to wait:
+     * devices send all they have, say goodbye and close at once.
+     */
+    void lost(String cause) {
+        if (connection.isClosed() || gone != null) {
+            return;
+        }
+        if (gate.isOpen()
+                || (input.isEmpty() && putBack == null)
+                || !connection.stage().outlivesClient()) {
+            connection.closeSilently(cause);
+        } else {
+            gone = cause;
+            tellMemory();
+            if (gate.isShutFor(ReadGate.Reason.ORDERING)) {
+                turnEnded(); // before its next connection takes over
+            }
+        }
+    }
+
+    /** The client sent what it may not [MQTT-4.13.1-1] [MQTT3-4.8.0-1]. */
+    private void closeForProtocolError(ReasonCode reason, String cause) {
+        connection.deliveryLoop().counts().increment(NetCount.PROTOCOL_ERRORS);
+        connection.close(reason, cause);
+    }
+
+    void stop() {
+        if (lookahead != null) {
+            lookahead.stop();
+        }
+        if (!processing) {
+            input.clear();
+            input.tell(connection.deliveryLoop().memory(), false);
+        }
+    }
+}
