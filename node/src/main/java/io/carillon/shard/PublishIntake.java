@@ -169,6 +169,7 @@ final class PublishIntake {
     /** A returned message is stored even on a nearly full disk, because it has no other copy. */
     private void admit(Arrival arrival) {
         Publication publication = arrival.publication;
+        deferred.run(); // once there is room, an unnumbered message must not overtake a will
         boolean blocked =
                 publication.sequence() != null
                         && publication.source() != Source.RETURNED

@@ -26,8 +26,8 @@ public sealed interface ConnectionEvent {
     /** The connection's node has reported its end, or cannot serve it any more. */
     record Ended(long attachment, Detach.Cause cause) implements ConnectionEvent {}
 
-    /** A receiver of the will is full or unavailable. */
-    record WillStalled(long attachment) implements ConnectionEvent {}
+    /** A receiver has rejected the will, or has not responded to an attempt that is in flight. */
+record WillStalled(long attachment, boolean inFlight) implements ConnectionEvent {}
 
     /** The will is stored everywhere, denied or given up. */
     record WillFinished(long attachment) implements ConnectionEvent {}

@@ -87,7 +87,7 @@ public final class ConnectionMachine {
             case Announced(long id) -> add(new ConnectionState(id, CLOSING, NONE));
             case Confirmed(long id) -> confirm(id);
             case Ended(long id, var cause) -> end(id, cause);
-            case WillStalled(long id) -> update(id, it -> it.will() == DUE ? it.with(STALLED) : it);
+            case WillStalled(long id, boolean inFlight) -> update(id, it -> it.stalled(inFlight));
             case WillFinished(long id) -> update(id, it -> it.with(SPENT));
             case Forgotten(long id) -> update(id, it -> it.with(NONE));
             case Plain.KICKED -> {

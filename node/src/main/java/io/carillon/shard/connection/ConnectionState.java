@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
  * One connection of a client ID and its will, as the shard's leader sees them.
  *
  * @param attachment its number; a later connection has a higher one
+ * @param relayed whether its stalled will is still in flight, so that later connections send a copy ahead of their messages
  */
-public record ConnectionState(long attachment, Phase phase, WillState will) {
+public record ConnectionState(long attachment, Phase phase, WillState will, boolean relayed) {
     public enum Phase {
         /** It waits for its predecessors. */
         PENDING,
@@ -40,7 +41,9 @@ public record ConnectionState(long attachment, Phase phase, WillState will) {
         SPENT
     }
 
-    /** Whether it is the connection that the client's session belongs to. */
+    public ConnectionState(long attachment, Phase phase, WillState will) { this(attachment, phase, will, false); }
+
+/** Whether it is the connection that the client's session belongs to. */
     public boolean isCurrent() {
         return phase == Phase.PENDING || phase == Phase.OPEN;
     }
@@ -59,16 +62,19 @@ public record ConnectionState(long attachment, Phase phase, WillState will) {
             case NONE -> null;
             case ARMED, SUSPENDED -> phase == Phase.CLOSING ? this : in(Phase.ENDED);
             case DELAYED -> in(Phase.ENDED);
-            case DUE, STALLED -> with(WillState.ARMED);
-            case PARKED, SUPERSEDED, SPENT -> with(WillState.SPENT);
+            case DUE, STALLED -> new ConnectionState(attachment, phase, WillState.ARMED);
+            // Without a copy ahead, the next leader could not tell whether it would be late.
+case PARKED, SUPERSEDED -> with(relayed ? WillState.ARMED : WillState.SPENT);
+case SPENT -> this;
         };
     }
 
     public ConnectionState in(Phase next) {
-        return new ConnectionState(attachment, next, will);
+        return new ConnectionState(attachment, next, will, relayed);
     }
 
     public ConnectionState with(WillState next) {
-        return new ConnectionState(attachment, phase, next);
-    }
+        return new ConnectionState(attachment, phase, next, relayed); }
+
+ConnectionState stalled(boolean inFlight) { return new ConnectionState(attachment, phase, will == WillState.DUE ? WillState.STALLED : will, inFlight); }
 }

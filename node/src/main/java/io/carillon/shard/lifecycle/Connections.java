@@ -333,8 +333,13 @@ public final class Connections {
         }
     }
 
+    /** The clients whose loaded wills are not finished. */
     List<String> clientIds() {
-        return List.copyOf(formers.keySet());
+        return formers.values().stream()
+                .flatMap(List::stream)
+                .filter(each -> each.will() != WillState.SPENT)
+                .map(each -> each.clientId)
+                .toList();
     }
 
     /** Publishes the loaded wills of a client that are due; returns their bytes. */

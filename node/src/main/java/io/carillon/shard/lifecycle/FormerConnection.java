@@ -52,8 +52,8 @@ final class FormerConnection implements DueWill.Owner {
     }
 
     @Override
-    public void willStalled() {
-        owner.applyWhenWritable(clientId, new ConnectionEvent.WillStalled(attachment()));
+    public void willStalled(boolean inFlight) {
+        owner.applyWhenWritable(clientId, new ConnectionEvent.WillStalled(attachment(), inFlight));
     }
 
     @Override

@@ -65,9 +65,8 @@ record WillRows(ShardContext shard, Sessions sessions) {
         if (stored.will() == WillState.SUSPENDED) {
             return closing ? SessionRow.CLOSING_SUSPENDED : SessionRow.SUSPENDED;
         }
-        return closing
-                ? SessionRow.CLOSING
-                : Math.max(SessionRow.CLOSING_SUSPENDED + 1, shard.now());
+        if (stored.relayed() && shard.settings().features().allows(Capability.ORDERED_WILLS)) { return SessionRow.RELAYED; }
+return closing ? SessionRow.CLOSING : Math.max(SessionRow.RELAYED + 1, shard.now());
     }
 
     /** Moves, rewrites or deletes the will of a connection that enters the next state. */
@@ -159,7 +158,7 @@ record WillRows(ShardContext shard, Sessions sessions) {
                         : readIfPossible(former.row(), next);
         boolean opened = row.session() == 0;
         row = (opened ? row.willOnly(sessions.nextNumber()) : row).detached(markOf(stored), 0);
-        // A parked will stays in memory only: the next leader could not tell whether it is late.
+        // A parked will that leaves its row stays in memory.
         boolean spent = stored.will() == WillState.SPENT;
         shard.journal().append(new SessionSaved(spent ? row.withoutWill() : row, opened));
         former.row = spent ? row : StoredWills.connected(row);

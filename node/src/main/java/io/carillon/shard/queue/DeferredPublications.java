@@ -34,7 +34,6 @@ public final class DeferredPublications {
 
     /** True if a numbered message cannot be stored now. It must not overtake those that wait. */
     public boolean isBlocked() {
-        run();
         return shard.journal().isOpen() && (!waiting.isEmpty() || !room.getAsBoolean());
     }
 

@@ -46,7 +46,7 @@ public final class DueWill {
 
         SessionRow row();
 
-        void willStalled();
+        void willStalled(boolean inFlight);
 
         void willFinished();
     }
@@ -58,14 +58,19 @@ public final class DueWill {
     private Stage stage = Stage.IDLE;
     private SharedSelection selection = SharedSelection.NONE;
     private @Nullable WillCopy inFlight;
-    private boolean routed;
+    private boolean attempted;
+
+/** Whether clean sessions have it, from this leader or a former one. */
+private boolean routed;
+
+
     private boolean failureLogged;
 
     public DueWill(ShardContext shard, Wills wills, Owner owner) {
         this.shard = shard;
         this.wills = wills;
         this.owner = owner;
-        this.dueSince = wills.seconds();
+        this.dueSince = wills.seconds(); this.routed = owner.row().detachedAtMillis() == SessionRow.RELAYED;
     }
 
     /** Starts an attempt, or reports that the current one takes too long. */
@@ -119,8 +124,7 @@ public final class DueWill {
         }
         if (shard.clock().timersPaused()) {
             // Restored wills stay stored for a normal start; those of the rehearsal would pile up.
-            if (isInherited(row)) {
-                owner.willStalled();
+            if (isInherited(row)) { owner.willStalled(false);
             } else {
                 finish();
             }
@@ -132,13 +136,8 @@ public final class DueWill {
             postpone(false);
             return;
         }
-        if (routed) {
-            send(row, will);
-            return;
-        }
-        if (will.qos().acknowledged() && shard.journal().isOpen()) {
-            selection = new StoredSelection(shard).ofWill(row.session(), will.message().topic());
-        }
+        if (!attempted && will.qos().acknowledged() && shard.journal().isOpen()) { selection = new StoredSelection(shard).ofWill(row.session(), will.message().topic()); }
+if (routed) { send(row, will); return; }
         if (shard.settings().isClustered()) {
             stage = Stage.COMMITTING;
             wills.window().begin(row.session());
@@ -193,7 +192,7 @@ public final class DueWill {
                                 ? row.principal()
                                 : null,
                         Publication.Source.WILL);
-        stage = Stage.IN_FLIGHT;
+        stage = Stage.IN_FLIGHT; attempted = true;
         inFlight = new WillCopy(publication, selection.picks(), routed);
         if (routed) {
             shard.publisher().get().retry(publication, selection, shard.receipt(this::answered));
@@ -237,8 +236,7 @@ public final class DueWill {
     }
 
     private void stallAfter(int seconds) {
-        if (wills.seconds() - dueSince >= seconds && owner.will() == WillState.DUE) {
-            owner.willStalled();
+        if (wills.seconds() - dueSince >= seconds || owner.will() != WillState.DUE) { owner.willStalled(inFlight != null);
         }
     }
 

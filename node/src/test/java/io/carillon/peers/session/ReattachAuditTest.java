@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A node that others may have given up, and the clients that came elsewhere meanwhile. */
 class ReattachAuditTest {
     /** As long as a node that does not announce its connections is waited for. */
-
     private final TestCluster cluster = TestCluster.of(3, 2);
+
     private final TestNode first = cluster.nodes.get(0);
     private final TestNode second = cluster.nodes.get(1);
     private final TestNode third = cluster.nodes.get(2);

@@ -148,7 +148,7 @@ final class TestNode {
     /** Delivers the oldest message to another node; false if there is none. */
     boolean deliver(TestNode to) {
         Queue<byte[]> queue = sent.get(to.id);
-        byte[] bytes = queue == null ? null : queue.poll();
+        byte[] bytes = queue == null || stalled || to.stalled ? null : queue.poll();
         if (bytes == null) {
             return false;
         }

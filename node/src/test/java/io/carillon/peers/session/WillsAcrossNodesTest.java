@@ -294,5 +294,6 @@ class WillsAcrossNodesTest {
         node.stalled = true;
         cluster.run();
         node.stalled = false;
-    }
+// It runs last from now on.
+cluster.nodes.remove(node); cluster.nodes.add(node); }
 }

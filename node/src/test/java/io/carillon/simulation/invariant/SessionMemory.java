@@ -44,7 +44,7 @@ record SessionMemory(ShardContext live, ShardContext fresh, Comparison shard) {
         shard.equal("the number of sessions", sessions.count(), devices);
         for (SessionRow row : rows.values()) {
             // Due wills and ended sessions keep their rows until they are cleaned up.
-            if (row.durable() && !row.isOver(_ -> false)) {
+            if (row.durable() && !row.isOver(live.clock()::hasPassed)) {
                 shard.equal("a session", null, row);
             }
         }

@@ -27,7 +27,13 @@ public final class MissedMessages {
     /** Nodes that restarted since the lease ended. They no longer know whom they had given up. */
     private final Set<NodeId> restarted = new HashSet<>();
 
-    private boolean possible;
+    /** Nodes that had given this one up since the lease ended. */
+private final Set<NodeId> returned = new HashSet<>();
+
+/** Unlike {@link #excluded}, also while the lease was still held. */
+private boolean everExcluded;
+
+
     private boolean excluded;
 
     /**
@@ -54,7 +60,7 @@ public final class MissedMessages {
             return;
         }
         if (start.equals(former)) {
-            possible = true;
+            returned.add(node);
         } else {
             restarted.add(node);
         }
@@ -62,30 +68,31 @@ public final class MissedMessages {
 
     /** A node has let another go on without this one, though it may not have given it up itself. */
     public void excluded() {
-        excluded |= !isHeld.getAsBoolean();
+        everExcluded = true; excluded |= !isHeld.getAsBoolean();
     }
 
     /** The lease is about to be held again: whoever subscribes from now on misses nothing. */
     public void resumed() {
-        if (possible || mayBeForgotten()) {
+        if (mayHaveBeenPassed()) {
             disconnect.run();
         }
-        possible = false;
+        returned.clear(); everExcluded = false;
         excluded = false;
         restarted.clear();
     }
 
-    /** Whether a restarted or absent node could have had a quorum without this one. */
-    private boolean mayBeForgotten() {
+    /** Whether a returned, restarted or absent node could have had a quorum without this one. */
+    private boolean mayHaveBeenPassed() {
         long witnesses =
                 met.keySet().stream()
                         .filter(
                                 node ->
-                                        !restarted.contains(node)
+                                        !restarted.contains(node) && !returned.contains(node)
                                                 && isMember.test(node, met.get(node)))
                         .count();
         int size = clusterSize.getAsInt();
         long silent = size - 1 - witnesses;
-        return excluded ? silent > 0 : !restarted.isEmpty() && silent > size / 2;
+        if (!returned.isEmpty()) { return everExcluded || silent > size / 2; }
+return excluded ? silent > 0 : !restarted.isEmpty() && silent > size / 2;
     }
 }
