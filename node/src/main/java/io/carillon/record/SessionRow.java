@@ -48,8 +48,8 @@ public record SessionRow(
     /** Both of these. */
     public static final long CLOSING_SUSPENDED = 3;
 
-/** A later connection has sent a copy, so only shards may still need it. */
-public static final long RELAYED = 4;
+    /** A later connection has sent a copy, so only shards may still need it. */
+    public static final long RELAYED = 4;
 
     /** A row with its will, as it is written. */
     public SessionRow(

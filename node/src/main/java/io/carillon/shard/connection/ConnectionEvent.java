@@ -27,7 +27,7 @@ public sealed interface ConnectionEvent {
     record Ended(long attachment, Detach.Cause cause) implements ConnectionEvent {}
 
     /** A receiver has rejected the will, or has not responded to an attempt that is in flight. */
-record WillStalled(long attachment, boolean inFlight) implements ConnectionEvent {}
+    record WillStalled(long attachment, boolean inFlight) implements ConnectionEvent {}
 
     /** The will is stored everywhere, denied or given up. */
     record WillFinished(long attachment) implements ConnectionEvent {}

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
  * One connection of a client ID and its will, as the shard's leader sees them.
  *
  * @param attachment its number; a later connection has a higher one
- * @param relayed whether its stalled will is still in flight, so that later connections send a copy ahead of their messages
+ * @param relayed whether its stalled will is still in flight, so that later connections send a copy
+ *     ahead of their messages
  */
 public record ConnectionState(long attachment, Phase phase, WillState will, boolean relayed) {
     public enum Phase {
@@ -41,9 +42,11 @@ public record ConnectionState(long attachment, Phase phase, WillState will, bool
         SPENT
     }
 
-    public ConnectionState(long attachment, Phase phase, WillState will) { this(attachment, phase, will, false); }
+    public ConnectionState(long attachment, Phase phase, WillState will) {
+        this(attachment, phase, will, false);
+    }
 
-/** Whether it is the connection that the client's session belongs to. */
+    /** Whether it is the connection that the client's session belongs to. */
     public boolean isCurrent() {
         return phase == Phase.PENDING || phase == Phase.OPEN;
     }
@@ -64,8 +67,8 @@ public record ConnectionState(long attachment, Phase phase, WillState will, bool
             case DELAYED -> in(Phase.ENDED);
             case DUE, STALLED -> new ConnectionState(attachment, phase, WillState.ARMED);
             // Without a copy ahead, the next leader could not tell whether it would be late.
-case PARKED, SUPERSEDED -> with(relayed ? WillState.ARMED : WillState.SPENT);
-case SPENT -> this;
+            case PARKED, SUPERSEDED -> with(relayed ? WillState.ARMED : WillState.SPENT);
+            case SPENT -> this;
         };
     }
 
@@ -74,7 +77,11 @@ case SPENT -> this;
     }
 
     public ConnectionState with(WillState next) {
-        return new ConnectionState(attachment, phase, next, relayed); }
+        return new ConnectionState(attachment, phase, next, relayed);
+    }
 
-ConnectionState stalled(boolean inFlight) { return new ConnectionState(attachment, phase, will == WillState.DUE ? WillState.STALLED : will, inFlight); }
+    ConnectionState stalled(boolean inFlight) {
+        return new ConnectionState(
+                attachment, phase, will == WillState.DUE ? WillState.STALLED : will, inFlight);
+    }
 }

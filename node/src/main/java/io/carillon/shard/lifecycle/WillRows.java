@@ -65,8 +65,10 @@ record WillRows(ShardContext shard, Sessions sessions) {
         if (stored.will() == WillState.SUSPENDED) {
             return closing ? SessionRow.CLOSING_SUSPENDED : SessionRow.SUSPENDED;
         }
-        if (stored.relayed() && shard.settings().features().allows(Capability.ORDERED_WILLS)) { return SessionRow.RELAYED; }
-return closing ? SessionRow.CLOSING : Math.max(SessionRow.RELAYED + 1, shard.now());
+        if (stored.relayed() && shard.settings().features().allows(Capability.ORDERED_WILLS)) {
+            return SessionRow.RELAYED;
+        }
+        return closing ? SessionRow.CLOSING : Math.max(SessionRow.RELAYED + 1, shard.now());
     }
 
     /** Moves, rewrites or deletes the will of a connection that enters the next state. */

@@ -60,9 +60,8 @@ public final class DueWill {
     private @Nullable WillCopy inFlight;
     private boolean attempted;
 
-/** Whether clean sessions have it, from this leader or a former one. */
-private boolean routed;
-
+    /** Whether clean sessions have it, from this leader or a former one. */
+    private boolean routed;
 
     private boolean failureLogged;
 
@@ -70,7 +69,8 @@ private boolean routed;
         this.shard = shard;
         this.wills = wills;
         this.owner = owner;
-        this.dueSince = wills.seconds(); this.routed = owner.row().detachedAtMillis() == SessionRow.RELAYED;
+        this.dueSince = wills.seconds();
+        this.routed = owner.row().detachedAtMillis() == SessionRow.RELAYED;
     }
 
     /** Starts an attempt, or reports that the current one takes too long. */
@@ -124,7 +124,8 @@ private boolean routed;
         }
         if (shard.clock().timersPaused()) {
             // Restored wills stay stored for a normal start; those of the rehearsal would pile up.
-            if (isInherited(row)) { owner.willStalled(false);
+            if (isInherited(row)) {
+                owner.willStalled(false);
             } else {
                 finish();
             }
@@ -136,8 +137,13 @@ private boolean routed;
             postpone(false);
             return;
         }
-        if (!attempted && will.qos().acknowledged() && shard.journal().isOpen()) { selection = new StoredSelection(shard).ofWill(row.session(), will.message().topic()); }
-if (routed) { send(row, will); return; }
+        if (!attempted && will.qos().acknowledged() && shard.journal().isOpen()) {
+            selection = new StoredSelection(shard).ofWill(row.session(), will.message().topic());
+        }
+        if (routed) {
+            send(row, will);
+            return;
+        }
         if (shard.settings().isClustered()) {
             stage = Stage.COMMITTING;
             wills.window().begin(row.session());
@@ -192,7 +198,8 @@ if (routed) { send(row, will); return; }
                                 ? row.principal()
                                 : null,
                         Publication.Source.WILL);
-        stage = Stage.IN_FLIGHT; attempted = true;
+        stage = Stage.IN_FLIGHT;
+        attempted = true;
         inFlight = new WillCopy(publication, selection.picks(), routed);
         if (routed) {
             shard.publisher().get().retry(publication, selection, shard.receipt(this::answered));
@@ -236,7 +243,8 @@ if (routed) { send(row, will); return; }
     }
 
     private void stallAfter(int seconds) {
-        if (wills.seconds() - dueSince >= seconds || owner.will() != WillState.DUE) { owner.willStalled(inFlight != null);
+        if (wills.seconds() - dueSince >= seconds || owner.will() != WillState.DUE) {
+            owner.willStalled(inFlight != null);
         }
     }
 

@@ -232,7 +232,9 @@ class WillsAcrossNodesTest {
         cluster.run();
         client.leave(-1);
         TestConnection again = TestConnection.ask(third, "c", Options.TRANSIENT);
-        runWithout(second);
+        second.stalled = true;
+        cluster.run();
+        second.stalled = false;
         assertFalse(again.isIn());
         cluster.advanceMillis(2 * TestNode.REATTACH_MILLIS);
         assertTrue(again.isIn());
@@ -291,9 +293,8 @@ class WillsAcrossNodesTest {
     }
 
     private void runWithout(TestNode node) {
-        node.stalled = true;
+        cluster.nodes.remove(node);
         cluster.run();
-        node.stalled = false;
-// It runs last from now on.
-cluster.nodes.remove(node); cluster.nodes.add(node); }
+        cluster.nodes.add(node);
+    }
 }

@@ -16,11 +16,17 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ConnectionMachineTest {
     private static final List<WillState> WILLS =
             List.of(WillState.NONE, WillState.ARMED, WillState.DELAYED);
+
+    private static final List<Options> ALL =
+            WILLS.stream()
+                    .flatMap(will -> Stream.of(new Options(will, true), new Options(will, false)))
+                    .toList();
 
     private final Set<WillState> reached = EnumSet.noneOf(WillState.class);
 
@@ -32,17 +38,22 @@ class ConnectionMachineTest {
     }
 
     @Test
+    @Tag("slow")
     void everyHistoryOfThreeConnectionsAndTwoLeaderChangesKeepsTheGuarantees() {
-        List<Options> all =
-                WILLS.stream()
-                        .flatMap(
-                                will ->
-                                        Stream.of(
-                                                new Options(will, true), new Options(will, false)))
-                        .toList();
+        searchEndingWith(
+                List.of(new Options(WillState.DELAYED, true), new Options(WillState.NONE, false)));
+    }
+
+    @Test
+    @Tag("soak")
+    void soDoesEveryKindOfThirdConnection() {
+        searchEndingWith(ALL);
+    }
+
+    private void searchEndingWith(List<Options> thirds) {
         for (WillState first : WILLS) {
-            for (Options second : all) {
-                for (Options third : all) {
+            for (Options second : ALL) {
+                for (Options third : thirds) {
                     search(List.of(new Options(first, true), second, third));
                 }
             }

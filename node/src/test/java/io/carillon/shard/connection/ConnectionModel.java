@@ -46,7 +46,8 @@ final class ConnectionModel {
 
     // Bit sets of connections.
     private int willArrived;
-    private int willStalled; private int copyAhead;
+    private int willStalled;
+    private int copyAhead;
     private int mayBeCancelled;
 
     ConnectionModel(List<Options> options) {
@@ -65,7 +66,8 @@ final class ConnectionModel {
         leaderChanges = other.leaderChanges;
         lostResponses = other.lostResponses;
         willArrived = other.willArrived;
-        willStalled = other.willStalled; copyAhead = other.copyAhead;
+        willStalled = other.willStalled;
+        copyAhead = other.copyAhead;
         mayBeCancelled = other.mayBeCancelled;
     }
 
@@ -94,7 +96,9 @@ final class ConnectionModel {
             if (each.phase() == Phase.CLOSING && truth[indexOf(id)] == Truth.SERVED) {
                 moves.add(it -> it.truth[indexOf(id)] = Truth.LOST);
             }
-            if (each.will() == WillState.DUE || each.will() == WillState.STALLED || isInFlight(each)) {
+            if (each.will() == WillState.DUE
+                    || each.will() == WillState.STALLED
+                    || isInFlight(each)) {
                 moves.add(it -> it.willArrives(id));
             }
             if (each.will() == WillState.DELAYED && each.phase() == Phase.ENDED) {
@@ -125,7 +129,9 @@ final class ConnectionModel {
         }
         for (ConnectionState each : memory) {
             if (each.will() == WillState.DUE) {
-                moves.add(it -> it.willStalls(each.attachment(), false)); moves.add(it -> it.willStalls(each.attachment(), true)); }
+                moves.add(it -> it.willStalls(each.attachment(), false));
+                moves.add(it -> it.willStalls(each.attachment(), true));
+            }
         }
         if (leaderChanges > 0) {
             moves.add(ConnectionModel::commit);
@@ -165,7 +171,10 @@ final class ConnectionModel {
         commit();
         assertFalse(List.of(truth).contains(Truth.SERVED), "P2: two connections");
         truth[index] = Truth.SERVED;
-        cancelBefore(attachments[index]); for (ConnectionState each : memory) { copyAhead |= isInFlight(each) ? 1 << indexOf(each.attachment()) : 0; }
+        cancelBefore(attachments[index]);
+        for (ConnectionState each : memory) {
+            copyAhead |= isInFlight(each) ? 1 << indexOf(each.attachment()) : 0;
+        }
     }
 
     private void cancelBefore(long attachment) {
@@ -184,7 +193,11 @@ final class ConnectionModel {
                     truth[i] == Truth.SERVED
                             || truth[i] == Truth.LOST
                             || truth[i] == Truth.DISCONNECTED;
-            assertFalse(published && attachments[i] > attachment && (copyAhead & 1 << indexOf(attachment)) == 0, "P13: a late will");
+            assertFalse(
+                    published
+                            && attachments[i] > attachment
+                            && (copyAhead & 1 << indexOf(attachment)) == 0,
+                    "P13: a late will");
         }
         willArrived |= 1 << indexOf(attachment);
         apply(new ConnectionEvent.WillFinished(attachment));
@@ -210,7 +223,10 @@ final class ConnectionModel {
         int inSession = 0;
         for (ConnectionState each : memory) {
             inSession += each.hasWillInSession() ? 1 : 0;
-            willStalled |= each.will() == WillState.PARKED && !each.relayed() ? 1 << indexOf(each.attachment()) : 0;
+            willStalled |=
+                    each.will() == WillState.PARKED && !each.relayed()
+                            ? 1 << indexOf(each.attachment())
+                            : 0;
         }
         assertTrue(inSession <= 1, "a session's row has room for one will");
     }
@@ -253,9 +269,13 @@ final class ConnectionModel {
         }
     }
 
-    private static boolean isInFlight(ConnectionState connection) { return connection.relayed() && (connection.will() == WillState.PARKED || connection.will() == WillState.SUPERSEDED); }
+    private static boolean isInFlight(ConnectionState connection) {
+        return connection.relayed()
+                && (connection.will() == WillState.PARKED
+                        || connection.will() == WillState.SUPERSEDED);
+    }
 
-private static Cause causeOf(Truth truth) {
+    private static Cause causeOf(Truth truth) {
         return switch (truth) {
             case DISCONNECTED -> Cause.WITHOUT_WILL;
             case LOST -> Cause.LOST;
@@ -281,12 +301,19 @@ private static Cause causeOf(Truth truth) {
         for (List<ConnectionState> list : List.of(memory, rows)) {
             for (ConnectionState each : list) {
                 key.append(rank(each.attachment()))
-                        .append((char) (each.phase().ordinal() * 16 + each.will().ordinal() + (each.relayed() && each.will() != WillState.SPENT ? 128 : 0)));
+                        .append(
+                                (char)
+                                        (each.phase().ordinal() * 16
+                                                + each.will().ordinal()
+                                                + (each.relayed() && each.will() != WillState.SPENT
+                                                        ? 128
+                                                        : 0)));
             }
             key.append('|');
         }
         return key.append((char) leaderChanges)
-                .append((char) lostResponses).append((char) copyAhead)
+                .append((char) lostResponses)
+                .append((char) copyAhead)
                 .append((char) (willArrived | willStalled | mayBeCancelled))
                 .toString();
     }

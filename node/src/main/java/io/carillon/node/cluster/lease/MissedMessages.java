@@ -28,11 +28,10 @@ public final class MissedMessages {
     private final Set<NodeId> restarted = new HashSet<>();
 
     /** Nodes that had given this one up since the lease ended. */
-private final Set<NodeId> returned = new HashSet<>();
+    private final Set<NodeId> returned = new HashSet<>();
 
-/** Unlike {@link #excluded}, also while the lease was still held. */
-private boolean everExcluded;
-
+    /** Unlike {@link #excluded}, also while the lease was still held. */
+    private boolean everExcluded;
 
     private boolean excluded;
 
@@ -68,7 +67,8 @@ private boolean everExcluded;
 
     /** A node has let another go on without this one, though it may not have given it up itself. */
     public void excluded() {
-        everExcluded = true; excluded |= !isHeld.getAsBoolean();
+        everExcluded = true;
+        excluded |= !isHeld.getAsBoolean();
     }
 
     /** The lease is about to be held again: whoever subscribes from now on misses nothing. */
@@ -76,7 +76,8 @@ private boolean everExcluded;
         if (mayHaveBeenPassed()) {
             disconnect.run();
         }
-        returned.clear(); everExcluded = false;
+        returned.clear();
+        everExcluded = false;
         excluded = false;
         restarted.clear();
     }
@@ -87,12 +88,15 @@ private boolean everExcluded;
                 met.keySet().stream()
                         .filter(
                                 node ->
-                                        !restarted.contains(node) && !returned.contains(node)
+                                        !restarted.contains(node)
+                                                && !returned.contains(node)
                                                 && isMember.test(node, met.get(node)))
                         .count();
         int size = clusterSize.getAsInt();
         long silent = size - 1 - witnesses;
-        if (!returned.isEmpty()) { return everExcluded || silent > size / 2; }
-return excluded ? silent > 0 : !restarted.isEmpty() && silent > size / 2;
+        if (!returned.isEmpty()) {
+            return everExcluded || silent > size / 2;
+        }
+        return excluded ? silent > 0 : !restarted.isEmpty() && silent > size / 2;
     }
 }

@@ -80,11 +80,22 @@ class MissedMessagesTest {
         assertEquals(1, ended);
     }
 
-    @Test void aNodeThatWasCutOffItselfCountsOnlyIfAnotherGaveItAQuorum() {
-missed.met(new NodeId("witness"), new Incarnation(new DiskId(0, 8), 1, 1)); meets(1); held = false; meets(1); resume(); assertEquals(0, ended);
-missed.excluded(); held = false; meets(1); resume(); assertEquals(1, ended); }
+    @Test
+    void aNodeThatWasCutOffItselfCountsOnlyIfAnotherGaveItAQuorum() {
+        missed.met(new NodeId("witness"), new Incarnation(new DiskId(0, 8), 1, 1));
+        meets(1);
+        held = false;
+        meets(1);
+        resume();
+        assertEquals(0, ended);
+        missed.excluded();
+        held = false;
+        meets(1);
+        resume();
+        assertEquals(1, ended);
+    }
 
-/** That one was cut off itself, and answered nobody. */
+    /** That one was cut off itself, and answered nobody. */
     @Test
     void whoHoldsTheLeaseHasMissedNothing() {
         meets(1);
