@@ -17,6 +17,24 @@ public interface SourceRules {
         return 1;
     }
 
+    /** Whether it stands for a bare 404, which may also come from a proxy without a route. */
+    default boolean isNotFound() {
+        return false;
+    }
+
+    /** What a bare 404 means in the source's dialect. */
+    record NotFound(SourceRules meaning) implements SourceRules {
+        @Override
+        public @Nullable AccessDecision decide(Identity client, Operation operation) {
+            return meaning.decide(client, operation);
+        }
+
+        @Override
+        public boolean isNotFound() {
+            return true;
+        }
+    }
+
     /** The same decision for every topic. */
     record Constant(AccessDecision decision) implements SourceRules {
         @Override

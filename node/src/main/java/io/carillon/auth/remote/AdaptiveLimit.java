@@ -7,12 +7,15 @@ import java.util.concurrent.TimeUnit;
 /**
  * How many concurrent calls a service can handle. By Little's law, a node that has no more calls in
  * flight than were answered within a window keeps their latency near that window, however many
- * nodes share the service. As in TCP, the limit doubles with each round trip until then, and
- * restarts when idle. Not thread-safe.
+ * nodes share the service. Until a window of answers exists, the rate is estimated. Not
+ * thread-safe.
  */
 final class AdaptiveLimit {
     private static final int INITIAL = 4;
     private static final int HANGING_MAX = 16;
+    private static final int ESTIMATE_MAX = 64;
+    private static final int GROWTH_PER_ROUND_TRIP = 5;
+    private static final int LATENCY_SAMPLES = 32;
 
     /** A service that sheds load thus rejects about one call in twelve. */
     private static final double RECOVERY_PER_RESPONSE = 1.0 / 12;
@@ -24,6 +27,15 @@ final class AdaptiveLimit {
     private final double queueingShare;
     private final Deque<Long> responseTimes = new ArrayDeque<>();
     private double ceiling;
+    private long meanLatency;
+    private int samples;
+
+    /** The answers since no call had to wait. */
+    private int burstAnswers;
+
+    /** Until then, timeouts come from an estimate that was too high, which the answers correct. */
+    private long overshootEnd;
+
     private int timeoutsSinceAnswer;
 
     /** Extra slots for requests that hang although the service is fast. */
@@ -43,9 +55,11 @@ final class AdaptiveLimit {
         this.timeoutNanos = timeoutNanos;
         this.queueingShare = queueingShare;
         ceiling = max;
+        meanLatency = timeoutNanos;
         baseLatency = timeoutNanos;
         recentLatency = timeoutNanos;
         periodStart = now;
+        overshootEnd = now;
     }
 
     private long window() {
@@ -57,16 +71,54 @@ final class AdaptiveLimit {
         while (!responseTimes.isEmpty() && now - responseTimes.getFirst() > window) {
             responseTimes.removeFirst();
         }
-        return Math.min(
-                max,
-                hanging + Math.min((int) ceiling, Math.max(INITIAL, responseTimes.size() + 1)));
+        int supported = Math.max(estimate(window), responseTimes.size() + 1);
+        return Math.min(max, hanging + Math.min((int) ceiling, supported));
     }
 
-    void answered(long now, long latencyNanos) {
+    /**
+     * The calls per window that one worker would answer, or that the spacing of the answers
+     * suggests.
+     */
+    private int estimate(long window) {
+        if (wasOverloaded()) {
+            return INITIAL;
+        }
+        long calls = window / Math.max(1, meanLatency);
+        int answers = responseTimes.size();
+        if (answers >= INITIAL && burstAnswers < ESTIMATE_MAX / 2) {
+            long spacing = (responseTimes.getLast() - responseTimes.getFirst()) / (answers - 1);
+            // Far closer together than one call takes, they come from parallel workers.
+            spacing = spacing * 2 * INITIAL < baseLatency ? 0 : spacing;
+            calls =
+                    Math.max(
+                            calls,
+                            Math.min(
+                                    window / Math.max(1, spacing),
+                                    (long) GROWTH_PER_ROUND_TRIP * answers));
+        }
+        return Math.clamp(calls, INITIAL, ESTIMATE_MAX);
+    }
+
+    private boolean wasOverloaded() {
+        return ceiling < Math.min(max, ESTIMATE_MAX);
+    }
+
+    /** Whether a call may exceed the limit, to find out if only the running ones hang. */
+    boolean allowsProbe(int running, long silentNanos) {
+        return running < max
+                && !wasOverloaded()
+                && silentNanos > Math.max(timeoutNanos / 5, samples < 2 ? 0 : 2 * meanLatency);
+    }
+
+    void answered(long now, long latencyNanos, boolean othersWait) {
+        burstAnswers = othersWait ? Math.min(ESTIMATE_MAX, burstAnswers + 1) : 0;
         if (responseTimes.size() == max) {
             responseTimes.removeFirst();
         }
         responseTimes.addLast(now);
+        // The second sample replaces the first, which includes the connection setup.
+        meanLatency += (latencyNanos - meanLatency) / Math.max(1, samples);
+        samples = Math.min(LATENCY_SAMPLES, samples + 1);
         ceiling = Math.min(max, ceiling + RECOVERY_PER_RESPONSE);
         // An overloaded service would still be working on the calls that timed out.
         if (latencyNanos < timeoutNanos / 10) {
@@ -85,8 +137,16 @@ final class AdaptiveLimit {
         } else {
             hanging /= 2;
         }
-        ceiling = Math.max(1, Math.min(ceiling - 1, stillRunning));
-        observe(now, 0); // the lowest latency may have included queueing
+        if (timedOut && burstAnswers < ESTIMATE_MAX && stillRunning > 2 * INITIAL) {
+            burstAnswers = ESTIMATE_MAX;
+            overshootEnd = now + 3 * timeoutNanos;
+        }
+        if (!timedOut || now - overshootEnd >= 0) {
+            ceiling = Math.max(1, Math.min(ceiling - 1, stillRunning));
+            if (stillRunning <= 2 * INITIAL) {
+                observe(now, 0); // with so few calls, the lowest latency included queueing
+            }
+        }
     }
 
     private void observe(long now, long latencyNanos) {

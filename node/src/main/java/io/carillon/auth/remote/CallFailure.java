@@ -16,6 +16,8 @@ public enum CallFailure {
     TIMEOUT,
     /** The service asks for fewer requests. */
     BUSY,
+    /** A proxy got no response: the service is down, or crashed on this request. */
+    GATEWAY,
     UNREACHABLE;
 
     private static final class Cause extends Exception {
@@ -32,6 +34,7 @@ public enum CallFailure {
         return switch (status) {
             case 429, 503 -> BUSY;
             case 408, 504 -> TIMEOUT;
+            case 404, 502 -> GATEWAY;
             default -> ERROR;
         };
     }

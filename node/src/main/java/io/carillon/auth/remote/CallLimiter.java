@@ -40,6 +40,7 @@ public final class CallLimiter {
     private final LongSupplier nanoTime;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private int running;
+    private long lastActivity;
     private long lastExpiry;
     private long lastBacklog;
 
@@ -99,12 +100,16 @@ public final class CallLimiter {
             lastExpiry = now;
             return waiting.removeFirst().late();
         }
-        if (running >= limit.get(now)) {
+        boolean full = running >= limit.get(now);
+        if (full && !limit.allowsProbe(running, now - lastActivity)) {
             return null;
         }
         running++;
+        lastActivity = now;
         Waiting next =
-                now - lastExpiry < WAIT_NANOS_MAX ? waiting.removeLast() : waiting.removeFirst();
+                full || now - lastExpiry < WAIT_NANOS_MAX
+                        ? waiting.removeLast()
+                        : waiting.removeFirst();
         return () -> next.call().accept(failure -> release(now, failure));
     }
 
@@ -112,8 +117,9 @@ public final class CallLimiter {
         synchronized (this) {
             long now = nanoTime.getAsLong();
             running--;
+            lastActivity = now;
             if (failure == null) {
-                limit.answered(now, now - startNanos);
+                limit.answered(now, now - startNanos, !waiting.isEmpty());
             } else if (!waiting.isEmpty()
                     && (failure == CallFailure.BUSY || failure == CallFailure.TIMEOUT)) {
                 limit.overloaded(now, running, failure == CallFailure.TIMEOUT);

@@ -15,11 +15,17 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A configured service or database behind its caches. */
 @AnyThread
 public final class AuthSource {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.auth.source");
     private static final long UNCACHED_RECHECK_MILLIS = 60_000;
+    private static final long REPEAT_DELAY_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long REPEAT_DELAY_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
+    private static final long REPEAT_SPACING_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final SourceConfig config;
     private final DecisionClock clock;
@@ -30,6 +36,8 @@ public final class AuthSource {
     private final SourceCalls<LoginAnswer> logins;
     private final SourceCalls<SourceRules> topics;
     private final AtomicBoolean probing = new AtomicBoolean();
+    private final AtomicBoolean keptLoginLogged = new AtomicBoolean();
+    private long lastRepeatAt;
 
     /** Mosquitto asks about each delivery. Here, a subscription needs both kinds of access. */
     private record SubscribeAndRead(SourceRules subscribe, SourceRules read)
@@ -43,6 +51,11 @@ public final class AuthSource {
         @Override
         public int weight() {
             return subscribe.weight() + read.weight();
+        }
+
+        @Override
+        public boolean isNotFound() {
+            return subscribe.isNotFound() || read.isNotFound();
         }
     }
 
@@ -67,6 +80,7 @@ public final class AuthSource {
                                 cacheEntries,
                                 clock::elapsed),
                         LoginAnswer::weight,
+                        LoginAnswer::isNotFound,
                         clock,
                         background);
         topics =
@@ -79,6 +93,7 @@ public final class AuthSource {
                                 cacheEntries,
                                 clock::elapsed),
                         SourceRules::weight,
+                        SourceRules::isNotFound,
                         clock,
                         background);
         failing = new FailingTopics(this, cacheEntries, clock);
@@ -88,6 +103,30 @@ public final class AuthSource {
     long permissionNanos() {
         return TimeUnit.MILLISECONDS.toNanos(
                 config.aclCacheMillis() == 0 ? UNCACHED_RECHECK_MILLIS : config.aclCacheMillis());
+    }
+
+    /**
+     * The delay after which a new login may be repeated early. Few are, so that a storm does not
+     * double.
+     */
+    synchronized long reserveRepeat() {
+        long now = clock.elapsed();
+        long delay = Math.max(REPEAT_DELAY_NANOS, lastRepeatAt + REPEAT_SPACING_NANOS - now);
+        if (delay > REPEAT_DELAY_NANOS_MAX) {
+            return Long.MAX_VALUE;
+        }
+        lastRepeatAt = now + delay;
+        return delay;
+    }
+
+    void warnOfKeptLogin(String clientId) {
+        if (!keptLoginLogged.getAndSet(true)) {
+            LOG.warn(
+                    "{} rejected the first recheck of client {}, which stays connected because its password may be for one use. If clients have no such passwords, set {}.reusablePasswords to true; logged once",
+                    config.path(),
+                    clientId,
+                    config.path());
+        }
     }
 
     public SourceConfig config() {

@@ -20,6 +20,8 @@ public record LoginAnswer(
         @Nullable SourceRules rules,
         @Nullable String userName,
         @Nullable String matchedHash) {
+    private static final String NOT_FOUND = "status 404 without a result";
+
     public LoginAnswer(Result result, String detail, Grant grant, @Nullable SourceRules rules) {
         this(result, detail, grant, rules, null, null);
     }
@@ -33,6 +35,17 @@ public record LoginAnswer(
 
     public static LoginAnswer of(Result result, String detail) {
         return new LoginAnswer(result, detail, Grant.NONE, null);
+    }
+
+    /**
+     * A bare 404 comes from a service that lacks the account, or a proxy that lacks the service.
+     */
+    public static LoginAnswer notFound(Result result) {
+        return of(result, NOT_FOUND);
+    }
+
+    boolean isNotFound() {
+        return detail.equals(NOT_FOUND);
     }
 
     public LoginAnswer asSuperuser(String source) {

@@ -42,22 +42,29 @@ public final class SourceCalls<T> {
     private final String source;
     private final AnswerCache<Dated<T>> cache;
     private final ToIntFunction<T> weight;
+    private final Predicate<T> isNotFound;
     private final DecisionClock clock;
     private final Executor background;
     private final Map<String, Call<T>> inFlight = new ConcurrentHashMap<>();
     private final AtomicBoolean overloadLogged = new AtomicBoolean();
+
+    // When the last request was sent that got a bare 404, and the last that got another answer.
+    private volatile long notFoundAt;
+    private volatile long decidedAt;
 
     SourceCalls(
             String source,
             CallLimiter limiter,
             AnswerCache<Dated<T>> cache,
             ToIntFunction<T> weight,
+            Predicate<T> isNotFound,
             DecisionClock clock,
             Executor background) {
         this.source = source;
         this.limiter = limiter;
         this.cache = cache;
         this.weight = weight;
+        this.isNotFound = isNotFound;
         this.clock = clock;
         this.background = background;
         health = new SourceHealth(source);
@@ -142,6 +149,11 @@ public final class SourceCalls<T> {
     }
 
     private synchronized Dated<T> keep(String key, T answer, long askedAt) {
+        if (isNotFound.test(answer)) {
+            notFoundAt = Math.max(notFoundAt, askedAt);
+        } else {
+            decidedAt = Math.max(decidedAt, askedAt);
+        }
         Dated<T> previous = cache.find(key);
         Dated<T> dated =
                 new Dated<>(
@@ -172,6 +184,15 @@ public final class SourceCalls<T> {
         call.result.completeExceptionally(
                 new AuthException(
                         source + " is unavailable: " + AuthException.describe(error), error));
+    }
+
+    boolean hasDecidedSince(long time) {
+        return decidedAt > time;
+    }
+
+    /** A proxy responds like that while it has no route to the service. */
+    boolean isOnlyNotFoundSince(long time) {
+        return !hasDecidedSince(Math.min(time, notFoundAt)) && notFoundAt > 0;
     }
 
     void tick() {

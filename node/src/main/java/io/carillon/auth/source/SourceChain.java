@@ -86,6 +86,11 @@ public final class SourceChain {
         return clock;
     }
 
+    /** Whether a source's last answer about a topic was a bare 404, like all since that time. */
+    public boolean isOnlyNotFoundSince(long time) {
+        return sources.stream().anyMatch(each -> each.topics().isOnlyNotFoundSince(time));
+    }
+
     public RecheckQueue rechecks() {
         return rechecks;
     }

@@ -40,7 +40,7 @@ public final class SourceCheck implements CredentialCheck {
     private final boolean checksName;
 
     /** By user, a hash of the last password that the source failed on. */
-    private final AnswerCache<String> failedPasswords;
+    private final AnswerCache<Dated<String>> failedPasswords;
 
     public SourceCheck(
             AuthSource source,
@@ -151,7 +151,7 @@ public final class SourceCheck implements CredentialCheck {
         AuthResult.Refused refusal = LoginRefusal.in(error);
         if (!CallFailure.of(error).concernsAllRequests()
                 && (refusal == null || refusal.reason() != ReasonCode.CONNECTION_RATE_EXCEEDED)) {
-            countIfGuess(values);
+            countIfGuess(values, CallFailure.of(error));
         }
         if (refusal != null) {
             return Optional.of(refusal);
@@ -170,18 +170,20 @@ public final class SourceCheck implements CredentialCheck {
 
     /**
      * Some services fail on a wrong password. In an outage, a device repeats its password, so only
-     * a changed one counts.
+     * a changed one counts. Tokens change too, so that needs a sign that the service is running.
      */
-    private void countIfGuess(RequestValues values) {
+    private void countIfGuess(RequestValues values, CallFailure failure) {
         String user =
                 RequestValues.of(values.login().withPassword(null))
                         .cacheKey(List.of(checksName ? "username" : "clientid"));
         String password = values.cacheKey(List.of());
-        String previous = failedPasswords.find(user);
-        failedPasswords.keep(user, password);
+        Dated<String> previous = failedPasswords.find(user);
+        failedPasswords.keep(user, new Dated<>(password, chain.clock().now(), 0));
         if (previous == null
                 ? source.logins().health.outage() == null
-                : !previous.equals(password)) {
+                : !previous.value().equals(password)
+                        && (failure == CallFailure.ERROR
+                                || source.logins().hasDecidedSince(previous.askedAt()))) {
             failures.add(attempt(values.login()));
         }
     }

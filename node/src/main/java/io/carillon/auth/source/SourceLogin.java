@@ -5,11 +5,15 @@ import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
 import io.carillon.auth.Proof;
 import io.carillon.auth.SourceRules;
+import io.carillon.auth.remote.CallFailure;
 import io.carillon.config.auth.SourceConfig;
 import io.carillon.loop.AnyThread;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +24,13 @@ import org.jspecify.annotations.Nullable;
 @AnyThread
 public final class SourceLogin implements Proof {
     private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(true);
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    /**
+     * A JWT or a TOTP code. An early repeat would pass, and its expiry then look like a withdrawal.
+     */
+    private static final Pattern SHORT_LIVED = Pattern.compile("eyJ.*|\\d{6,8}");
 
     private enum Password {
         UNTESTED,
@@ -32,12 +43,18 @@ public final class SourceLogin implements Proof {
     private final String key;
     private final Login login;
     private final long connectedAt;
+    private final long untestedNanos;
     private volatile LoginAnswer answer;
     private volatile @Nullable SourceRules rules;
     private volatile long checkedAt;
     private volatile Password password;
     private volatile boolean wasSuperuser;
     private volatile @Nullable String withdrawn;
+
+    // The current run of rechecks that got a bare 404.
+    private boolean othersDecided;
+    private long notFoundSince = NEVER;
+    private volatile long notFoundAt;
 
     /** Null while the login rests only on an answer for an earlier connection. */
     private volatile @Nullable CompletableFuture<?> confirmation;
@@ -64,6 +81,16 @@ public final class SourceLogin implements Proof {
                         ? Password.REUSABLE
                         : Password.UNTESTED;
         confirmation = cached && recheck.intervalMillis() > 0 ? null : DONE;
+        boolean repeatsEarly =
+                password == Password.UNTESTED
+                        && answer.grant().expiry() == null
+                        && !SHORT_LIVED
+                                .matcher(
+                                        new String(
+                                                RequestValues.of(login).password(),
+                                                StandardCharsets.ISO_8859_1))
+                                .matches();
+        untestedNanos = repeatsEarly ? source.reserveRepeat() : NEVER;
     }
 
     /** Null unless a source has accepted the client, and rechecks its logins. */
@@ -104,13 +131,13 @@ public final class SourceLogin implements Proof {
     }
 
     /**
-     * A superuser's login is repeated at once, to learn whether a later rejection means that it was
-     * withdrawn.
+     * A new login is repeated soon, and a superuser's at once, to learn whether a later rejection
+     * means that it was withdrawn.
      */
     public long lifetimeNanos() {
         long interval = TimeUnit.MILLISECONDS.toNanos(source().recheck().intervalMillis());
         if (!wasSuperuser) {
-            return interval;
+            return password == Password.UNTESTED ? Math.min(interval, untestedNanos) : interval;
         }
         return password == Password.UNTESTED ? 0 : Math.min(interval, source.permissionNanos());
     }
@@ -137,7 +164,7 @@ public final class SourceLogin implements Proof {
                         chain.clock().namedAt(login.userName()),
                         chain.clock().namedAt(answer.userName()));
         boolean named = namedAt > checkedAt;
-        long since = Math.max(Math.max(notBefore, namedAt), checkedAt + 1);
+        long since = Math.max(Math.max(notBefore, namedAt), Math.max(checkedAt, notFoundAt) + 1);
         if (password == Password.USED_UP && !named) {
             return recheckWithoutPassword(since);
         }
@@ -166,6 +193,11 @@ public final class SourceLogin implements Proof {
             return;
         }
         LoginAnswer latest = fresh.value();
+        if (latest.isNotFound() && !named && !isAccountMissing(fresh.askedAt())) {
+            throw new CompletionException(CallFailure.GATEWAY.exception(latest.detail()));
+        }
+        notFoundSince = NEVER;
+        othersDecided = false;
         if (latest.result() == LoginAnswer.Result.ALLOW) {
             answer = latest;
             rules = latest.rules();
@@ -176,8 +208,18 @@ public final class SourceLogin implements Proof {
             rules = SourceRules.always(false, withdrawn);
         } else {
             password = Password.USED_UP;
+            source.warnOfKeptLogin(login.clientId());
         }
         checkedAt = fresh.askedAt();
+    }
+
+    /** A 404 concerns the account if it repeats after the source has decided on another login. */
+    private boolean isAccountMissing(long askedAt) {
+        boolean proven = othersDecided;
+        notFoundAt = askedAt;
+        notFoundSince = Math.min(notFoundSince, askedAt);
+        othersDecided = source.logins().hasDecidedSince(notFoundSince);
+        return proven;
     }
 
     @Override

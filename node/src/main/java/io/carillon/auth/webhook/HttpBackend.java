@@ -69,11 +69,14 @@ public final class HttpBackend extends BlockingBackend implements Reloadable {
                         .anyMatch(each -> each == '+' || each == '#')) {
             throw new UnsendableValue("the user name or client ID contains + or #");
         }
-        return switch (send(config.acl().orElseThrow(), values).result()) {
-            case ALLOW -> allowed;
-            case DENY -> denied;
-            case IGNORE -> SourceRules.NONE;
-        };
+        ServiceResponse response = send(config.acl().orElseThrow(), values);
+        SourceRules rules =
+                switch (response.result()) {
+                    case ALLOW -> allowed;
+                    case DENY -> denied;
+                    case IGNORE -> SourceRules.NONE;
+                };
+        return response.isBareNotFound() ? new SourceRules.NotFound(rules) : rules;
     }
 
     private ServiceResponse send(HttpSourceConfig.Request template, RequestValues values)

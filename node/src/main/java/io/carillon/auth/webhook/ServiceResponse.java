@@ -57,6 +57,13 @@ record ServiceResponse(HttpSourceConfig.Dialect dialect, int status, String body
         };
     }
 
+    boolean isBareNotFound() {
+        return status == 404
+                && parse().stream()
+                        .flatMap(fields -> fields.keySet().stream())
+                        .noneMatch(name -> name.equals("result") || name.equalsIgnoreCase("ok"));
+    }
+
     private static Result allowIf(boolean allowed) {
         return allowed ? Result.ALLOW : Result.DENY;
     }
@@ -83,7 +90,7 @@ record ServiceResponse(HttpSourceConfig.Dialect dialect, int status, String body
         Result result = result();
         String detail = "status " + status;
         if (result != Result.ALLOW || dialect != HttpSourceConfig.Dialect.EMQX || status != 200) {
-            return LoginAnswer.of(result, detail);
+            return isBareNotFound() ? LoginAnswer.notFound(result) : LoginAnswer.of(result, detail);
         }
         Map<String, Object> fields = json();
         for (String name : List.of("clientid_override", "zone_override")) {

@@ -58,7 +58,7 @@ final class ClientCredentials {
                                 will,
                                 new SourceReview.Listener(
                                         this::renew,
-                                        this::withdrawWill,
+                                        this::applyWillPermission,
                                         session::permissionsChanged))
                         : null;
         this.usersWill =
@@ -92,7 +92,7 @@ final class ClientCredentials {
     void stop() {
         if (sourceReview != null) {
             sourceReview.stop();
-            willWithdrawn |= sourceReview.isLoginWithdrawn();
+            willWithdrawn |= sourceReview.forbidsWill();
         }
         if (proofExpiry != null) {
             connection.deliveryLoop().timeouts().clear(proofExpiry);
@@ -176,13 +176,23 @@ final class ClientCredentials {
                     || !identity.grant().groups().equals(before.grant().groups())) {
                 renewAtShard();
             }
+            if (!losesWill && sourceReview != null && identity.external() == null) {
+                applyWillPermission(true);
+            }
         }
         review(); // a revocation may have just checked the previous identity
     }
 
-    private void withdrawWill() {
-        willWithdrawn = true;
-        renewAtShard();
+    /** Only a new CONNECT can replace a will that the shard has dropped. */
+    private void applyWillPermission(boolean allowed) {
+        if (allowed && willWithdrawn) {
+            connection.close(
+                    ReasonCode.MAXIMUM_CONNECT_TIME,
+                    "the client's will is allowed again; connect again to set it");
+        } else if (!allowed && !willWithdrawn) {
+            willWithdrawn = true;
+            renewAtShard();
+        }
     }
 
     /** The shard publishes the will if this node fails, and applies limits by group. */

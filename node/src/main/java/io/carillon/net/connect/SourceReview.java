@@ -2,6 +2,7 @@ package io.carillon.net.connect;
 
 import io.carillon.auth.AccessDecision;
 import io.carillon.auth.Identity;
+import io.carillon.auth.remote.CallFailure;
 import io.carillon.auth.source.ClientDecisions;
 import io.carillon.auth.source.ClientDecisions.Subscribed;
 import io.carillon.auth.source.Inquiry;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -37,11 +39,19 @@ final class SourceReview extends Timeouts.Entry implements RecheckQueue.Recheck 
     private static final long NEVER = Long.MAX_VALUE;
     private static final long RETRY_NANOS_MIN = TimeUnit.SECONDS.toNanos(3);
     private static final long RETRY_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+
+    /** The shard cannot take a will back, so it learns only of a denial that lasts this long. */
+    private static final long WILL_GRACE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** How long nothing but 404 counts as an outage. Some services deny with that status. */
+    private static final long NOT_FOUND_NANOS = TimeUnit.MINUTES.toNanos(5);
+
     private static final CompletableFuture<Boolean> SUCCEEDED =
             CompletableFuture.completedFuture(true);
 
     /** Applies the results to the connection. */
-    record Listener(Consumer<Identity> renew, Runnable withdrawWill, Runnable permissionsChanged) {}
+    record Listener(
+            Consumer<Identity> renew, Consumer<Boolean> willAllowed, Runnable permissionsChanged) {}
 
     private final ClientConnection connection;
     private final Broker broker;
@@ -57,9 +67,11 @@ final class SourceReview extends Timeouts.Entry implements RecheckQueue.Recheck 
      */
     private final double phase;
 
-    private @Nullable PublishTarget will;
+    private final @Nullable PublishTarget will;
     private Map<String, String> attributes;
     private long willAskedAt;
+    private long willDeniedSince = NEVER;
+    private long distrustedAt;
     private long outdatedAt;
     private long dueAt = NEVER;
 
@@ -110,8 +122,8 @@ final class SourceReview extends Timeouts.Entry implements RecheckQueue.Recheck 
         chain.rechecks().remove(this);
     }
 
-    boolean isLoginWithdrawn() {
-        return login != null && login.whyWithdrawn() != null;
+    boolean forbidsWill() {
+        return willDeniedSince != NEVER || (login != null && login.whyWithdrawn() != null);
     }
 
     void subscribed(Subscribed subscription) {
@@ -246,7 +258,7 @@ final class SourceReview extends Timeouts.Entry implements RecheckQueue.Recheck 
         if (all) {
             outdatedAt = chain.clock().now();
         }
-        long notBefore = notBefore(topicInterval());
+        long notBefore = Math.max(distrustedAt, notBefore(topicInterval()));
         long askAgainBefore = Math.max(notBefore, outdatedAt);
         Map<String, Subscribed> before = new HashMap<>(own.subscriptions());
         Map<String, QoS> filters = new LinkedHashMap<>();
@@ -263,7 +275,8 @@ final class SourceReview extends Timeouts.Entry implements RecheckQueue.Recheck 
         PublishTarget target = will;
         CompletableFuture<?> willChecked =
                 target == null
-                                || (willAskedAt >= askAgainBefore
+                                || (willDeniedSince == NEVER
+                                        && willAskedAt >= askAgainBefore
                                         && (login == null || willAskedAt > login.checkedAt()))
                         ? SUCCEEDED
                         : own.inquire(
@@ -277,6 +290,13 @@ final class SourceReview extends Timeouts.Entry implements RecheckQueue.Recheck 
 
     private void install(Map<String, Subscribed> before, Map<String, Subscribed> answers) {
         if (!connection.isClosed() && !answers.isEmpty()) {
+            answers.forEach(
+                    (text, fresh) -> {
+                        Subscribed old = before.get(text);
+                        if (old != null && !isDenied(old) && isDenied(fresh)) {
+                            requireRoute(old.answers().askedAt());
+                        }
+                    });
             // A SUBSCRIBE may have installed a newer answer meanwhile.
             before.forEach(
                     (text, old) ->
@@ -286,10 +306,26 @@ final class SourceReview extends Timeouts.Entry implements RecheckQueue.Recheck 
     }
 
     private void applyToWill(Inquiry answers) {
+        boolean allowed = answers.decision().allowed();
+        if (!allowed && willDeniedSince == NEVER) {
+            requireRoute(willAskedAt);
+        }
+        boolean invalidated = invalidatedAt() > willAskedAt;
         willAskedAt = answers.askedAt();
-        if (!answers.decision().allowed() && !connection.isClosed()) {
-            will = null;
-            listener.withdrawWill().run();
+        willDeniedSince = allowed ? NEVER : Math.min(willDeniedSince, reviewedAt);
+        if (!connection.isClosed()
+                && (allowed || invalidated || reviewedAt - willDeniedSince >= WILL_GRACE_NANOS)) {
+            listener.willAllowed().accept(allowed);
+        }
+    }
+
+    /** Fails the recheck of a permission if its denial may be a proxy's 404 during an outage. */
+    private void requireRoute(long allowedAt) {
+        if (allowedAt > Math.max(invalidatedAt(), outdatedAt)
+                && reviewedAt - retryingSince < NOT_FOUND_NANOS
+                && chain.isOnlyNotFoundSince(retryingSince)) {
+            distrustedAt = chain.clock().now();
+            throw new CompletionException(CallFailure.GATEWAY.exception("status 404"));
         }
     }
 
@@ -360,7 +396,8 @@ final class SourceReview extends Timeouts.Entry implements RecheckQueue.Recheck 
     }
 
     private boolean hasDenial() {
-        return subscriptions().values().stream().anyMatch(this::isDenied);
+        return willDeniedSince != NEVER
+                || subscriptions().values().stream().anyMatch(this::isDenied);
     }
 
     private boolean isDenied(Subscribed subscription) {

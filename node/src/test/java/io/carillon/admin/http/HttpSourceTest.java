@@ -230,6 +230,18 @@ final class HttpSourceTest extends AccessFixture {
     }
 
     @Test
+    void rotatingPasswordsAreNoGuessesWhileAProxyReportsAnOutage() throws Exception {
+        startWith(
+                "auth.passwords.failuresMax=1", "http.login.url=URL/?u=${username}&p=${password}");
+        service = _ -> "502 ";
+        for (int i = 0; i < 5; i++) {
+            assertEquals(ReasonCode.SERVER_UNAVAILABLE, login("ann", "token" + i));
+        }
+        service = _ -> "204 ";
+        assertFalse(login("ann", "latest").isError());
+    }
+
+    @Test
     void aSuperuserFromAFormEndsWhenItsUserIsInvalidated() throws Exception {
         startWith(
                 "grantTopics=true",

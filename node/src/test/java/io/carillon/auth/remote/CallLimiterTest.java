@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -102,6 +103,12 @@ final class CallLimiterTest {
         "3, 10, 200, 400",
         "1, 100, 200, 30",
         "3, 10, 20, 30",
+        "1, 1, 1000, 200",
+        "1, 4, 1000, 120",
+        "3, 8, 1000, 120",
+        "3, 1, 200, 30",
+        "1, 16, 2000, 200",
+        "1, 16, 1200, 120",
         "1, 64, 1200, 120",
         "1, 64, 2000, 200"
     })
@@ -114,6 +121,44 @@ final class CallLimiterTest {
     void aServiceThatShedsLoadIsNotFlooded(int nodeCount, int workers) {
         sheds = true;
         storm(nodeCount, workers, 250, 60);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500", "1000", "1500", "2000"})
+    void aBurstAtASlowButParallelServiceNeedsNoRetry(long millis) {
+        workMillis = millis;
+        workersFreeAt.addAll(Collections.nCopies(100, 0L));
+        CallLimiter limiter = CallLimiter.forLogins(256, TIMEOUT, () -> now * 1_000_000);
+        for (int i = 0; i < 100; i++) {
+            limiter.submit(this::serve, () -> {});
+        }
+        for (int second = 1; second < 10; second++) {
+            in(second * 1_000L, limiter::dispatch);
+        }
+        runUntil(10_000);
+        assertEquals(100, calls);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0", "1"})
+    void hangingLoginsDelayNoOther(int earlierLogins) {
+        CallLimiter limiter = CallLimiter.forLogins(256, TIMEOUT, () -> now * 1_000_000);
+        List<Long> waits = new ArrayList<>();
+        in(100, () -> IntStream.range(0, 20).forEach(_ -> hangRepeatedly(limiter)));
+        for (int second = 1 - earlierLogins; second < 30; second++) {
+            long begin = second * 1_000L;
+            in(
+                    begin,
+                    () ->
+                            limiter.submit(
+                                    permit -> {
+                                        waits.add(now - begin);
+                                        in(20, () -> permit.release(null));
+                                    },
+                                    () -> {}));
+        }
+        runUntil(40_000);
+        assertEquals(Collections.nCopies(29 + earlierLogins, 0L), waits);
     }
 
     @Test

@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.auth.source.LoginAnswer;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.Will;
 import io.carillon.simulation.world.SimAuthService;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -127,6 +131,76 @@ final class DecisionLifetimeTest {
         assertEquals(2, uses.get());
         invalidate("ann");
         assertFalse(reader.isOpen());
+    }
+
+    private AccessBench.Reader withWill(String id, int number) {
+        AccessBench.Reader device = bench.subscribe(id, true, "b");
+        device.will =
+                new Will(
+                        Message.of(Topic.of("a/will"), new byte[] {0, 0, 0, (byte) number}),
+                        QoS.AT_LEAST_ONCE,
+                        false,
+                        0,
+                        -1);
+        return device.connect();
+    }
+
+    @Test
+    void aWillIsSuspendedWhileItIsDenied() {
+        AccessBench.Reader reader = bench.subscribe("ann", true, "a/#");
+        AccessBench.Reader early = withWill("bob", 1);
+        AccessBench.Reader late = withWill("cid", 2);
+        AccessBench.Reader longDenied = withWill("dan", 3);
+        service.allows = request -> request.get("action").equals("subscribe");
+        bench.run(60_000);
+        early.disconnect();
+        service.allows = request -> !request.get("username").equals("dan");
+        bench.run(100_000);
+        assertTrue(late.isOpen() && longDenied.isOpen());
+        late.disconnect();
+        service.allows = _ -> true;
+        bench.run(35_000);
+        assertFalse(longDenied.isOpen(), "it has to set its will again");
+        assertEquals(List.of(2), reader.got);
+    }
+
+    @Test
+    void anAccountThatIsDeletedSoonAfterItsLoginIsDisconnected() {
+        AccessBench.Reader reader = withPassword("ann");
+        bench.run(10_000);
+        service.logins = _ -> DENY;
+        invalidate(null);
+        assertFalse(reader.isOpen());
+    }
+
+    @Test
+    void notFoundWithdrawsALoginOnlyWhileTheSourceDecidesOnOthers() {
+        AccessBench.Reader ann = withPassword("ann");
+        AccessBench.Reader bob = withPassword("bob");
+        bench.run(15_000);
+        LoginAnswer notFound = LoginAnswer.notFound(LoginAnswer.Result.DENY);
+        service.logins = _ -> notFound;
+        invalidate(null);
+        bench.run(30_000);
+        assertTrue(ann.isOpen() && bob.isOpen());
+        service.logins = request -> request.get("username").equals("ann") ? ALLOW : notFound;
+        bench.run(45_000);
+        assertTrue(ann.isOpen());
+        assertFalse(bob.isOpen());
+    }
+
+    @Test
+    void notFoundWithdrawsASubscriptionOnlyWhileTheSourceDecidesOnOthers() {
+        AccessBench.Reader ann = bench.subscribe("ann", true, "a/#");
+        AccessBench.Reader bob = bench.subscribe("bob", true, "a/#");
+        service.deniesWithNotFound = true;
+        service.allows = _ -> false;
+        bench.run(70_000);
+        assertTrue(receives(ann) && receives(bob));
+        service.allows = request -> request.get("username").equals("ann");
+        bench.run(30_000);
+        assertTrue(receives(ann));
+        assertFalse(receives(bob));
     }
 
     @Test

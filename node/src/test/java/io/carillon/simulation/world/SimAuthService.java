@@ -53,6 +53,10 @@ public final class SimAuthService {
                                     ? LoginAnswer.Result.ALLOW
                                     : LoginAnswer.Result.IGNORE,
                             "simulated");
+
+    /** Whether it denies topics with a bare 404. */
+    public boolean deniesWithNotFound;
+
     public int topicRequests;
     public int loginRequests;
 
@@ -68,7 +72,13 @@ public final class SimAuthService {
             public CompletableFuture<SourceRules> authorize(RequestValues values) {
                 topicRequests++;
                 boolean fails = failsOn.test(values);
-                return respond(world, SourceRules.always(allows.test(values), "authSources.sim"))
+                boolean allowed = allows.test(values);
+                SourceRules verdict = SourceRules.always(allowed, "authSources.sim");
+                return respond(
+                                world,
+                                deniesWithNotFound && !allowed
+                                        ? new SourceRules.NotFound(verdict)
+                                        : verdict)
                         .thenCompose(
                                 rules ->
                                         fails
