@@ -1,5 +1,6 @@
 package io.carillon.peers;
 
+import io.carillon.session.Transmission;
 import io.carillon.bytes.FieldReader;
 import io.carillon.bytes.FieldWriter;
 import io.carillon.cluster.ShardId;
@@ -32,7 +33,10 @@ final class PublishingFields {
     /** Likewise: partition addresses follow the attempt. */
     private static final int ADDRESSED = 8;
 
-    private static final int RETAIN = 4;
+    /** A packet identifier and its DUP flag follow the addresses. From feature level 5 on. */
+private static final int TRANSMISSION = 16;
+
+private static final int RETAIN = 4;
     private static final int ORIGIN = 16;
     private static final int PRINCIPAL = 32;
     private static final int SAME_PUBLISHER = 64;
@@ -66,7 +70,8 @@ final class PublishingFields {
         int arrival = clock.arrivalOf(publication.message());
         PublishAttempt attempt = publication.attempt();
         List<PartitionAddress> addresses = publication.addresses();
-        boolean timed = arrival != 0 || attempt != null || !addresses.isEmpty();
+        Transmission packet = publication.transmission();
+boolean timed = arrival != 0 || packet != null || attempt != null || !addresses.isEmpty();
         boolean samePublisher =
                 before != null && isSamePublisher(publication, before.publication());
         out.putNumber(publishing.receipt() - (before == null ? 0 : before.receipt()))
@@ -80,7 +85,7 @@ final class PublishingFields {
         if (timed) {
             out.putByte(
                             publication.qos().level()
-                                    | (attempt == null ? 0 : ATTEMPT)
+                                    | (attempt == null ? 0 : ATTEMPT) | (packet == null ? 0 : TRANSMISSION)
                                     | (addresses.isEmpty() ? 0 : ADDRESSED))
                     .putNumber(Integer.toUnsignedLong(arrival));
         }
@@ -110,7 +115,8 @@ final class PublishingFields {
                                     .putByte(each.index())
                                     .putByte(each.count()));
         }
-        List<Part> parts = publishing.parts();
+        if (packet != null) { out.putNumber(packet.packetId()).putFlag(packet.dup()); }
+List<Part> parts = publishing.parts();
         out.putNumber(parts.size());
         if (!parts.isEmpty()) {
             out.putNumber(publishing.sender() - (before == null ? 0 : sentSender(before)));
@@ -151,7 +157,8 @@ final class PublishingFields {
                         : new PublishAttempt(in.getNumber() ^ attachment, in.getNumber());
         List<PartitionAddress> addresses =
                 (extended & ADDRESSED) == 0 ? List.of() : getAddresses(in);
-        Part[] parts = new Part[in.getCount()];
+        Transmission packet = (extended & TRANSMISSION) == 0 ? null : new Transmission(in.getInt(1, 65_535), in.getFlag());
+Part[] parts = new Part[in.getCount()];
         long sender =
                 parts.length == 0 ? 0 : in.getNumber() + (before == null ? 0 : sentSender(before));
         for (int i = 0; i < parts.length; i++) {
@@ -168,8 +175,7 @@ final class PublishingFields {
                         sequence,
                         principal,
                         source(flags),
-                        attempt,
-                        addresses);
+                        attempt, addresses, packet);
         return new Publishing(receipt, sender, publication, List.of(parts));
     }
 

@@ -72,24 +72,27 @@ public final class Inbound {
         this.session = session;
     }
 
-    /** One exchange, from PUBLISH to PUBREL. */
+    private enum State {
+/** Loaded from its row, so it may or may not have been routed. */
+RESTORED,
+/** Its PUBREC waits for the outcome, or for earlier ones. */
+ROUTING,
+/** The same for an earlier connection: it gets no PUBREC until it is retransmitted. */
+ORPHANED,
+/** No PUBREC is due. */
+IDLE }
+
+/** Where an exchange was last seen. The client may have forgotten one that it has not sent since. */
+private enum Origin { CLIENT, EVICTION, BACKUP }
+
+/** One exchange, from PUBLISH to PUBREL. */
     public static final class Exchange {
         private final int packetId;
         private final PublishSequence sequence;
         private final List<SelectedMember> picks;
         private @Nullable PublishOutcome outcome;
-        private boolean waiting;
-
-        /** It came on an earlier connection, and gets no PUBREC until it is retransmitted. */
-        private boolean orphaned;
-
-        /** It was routed before its session's eviction, and has not been retransmitted since. */
-        private boolean evicted;
-
-        /** It was restored from a backup, and has not been retransmitted since. */
-        private boolean fromBackup;
-
-        private boolean restored;
+        private State state = State.IDLE;
+private Origin origin = Origin.CLIENT;
         private boolean retry;
         private @Nullable PublishAttempt attempt;
         private long receivedMillis;
@@ -103,7 +106,9 @@ public final class Inbound {
             this.picks = picks;
         }
 
-        /** True if the message was refused before, so only some receivers lack it. */
+        private boolean isUnanswered() { return state == State.ROUTING || state == State.ORPHANED; }
+
+/** True if the message was refused before, so only some receivers lack it. */
         public boolean isRetry() {
             return retry;
         }
@@ -127,8 +132,8 @@ public final class Inbound {
     void restore(int packetId, InboundRow row) {
         PublishSequence sequence = new PublishSequence(session, row.number(), true);
         Exchange exchange = new Exchange(packetId, sequence, row.picks());
-        exchange.restored = true;
-        exchange.fromBackup = row.fromBackup();
+        exchange.state = State.RESTORED;
+        exchange.origin = row.fromBackup() ? Origin.BACKUP : Origin.CLIENT;
         restored++;
         open(exchange);
         restore(row.number());
@@ -186,7 +191,7 @@ public final class Inbound {
         for (Exchange each : exchanges.values()) {
             cameAgain(each);
             each.outcome = PublishOutcome.Stored.STORED;
-            each.evicted = true;
+            each.origin = each.origin == Origin.BACKUP ? Origin.BACKUP : Origin.EVICTION;
         }
     }
 
@@ -197,7 +202,7 @@ public final class Inbound {
      */
     public void closeIfForgotten(Publish packet, Effects effects) {
         Exchange known = packet.dup() ? null : exchanges.get(packet.packetId());
-        if (known != null && (known.fromBackup || (known.evicted && pastRestored))) {
+        if (known != null && (known.origin == Origin.BACKUP || (known.origin == Origin.EVICTION && pastRestored))) {
             cameAgain(known);
             close(known.packetId);
             effects.append(new InboundCompleted(session, known.packetId));
@@ -224,19 +229,19 @@ public final class Inbound {
     @Nullable Exchange publish(
             Publish packet, List<SelectedMember> picks, long nowMillis, Effects effects) {
         Exchange known = exchanges.get(packet.packetId());
-        if (known != null && known.restored && pastRestored) {
+        if (known != null && known.state == State.RESTORED && pastRestored) {
             // Shards that have the higher number would take it for a duplicate.
             cameAgain(known);
             close(known.packetId);
             return publish(packet, known.picks, nowMillis, effects);
         }
         pastRestored |= known != null && known.sequence.number() > lastRestored;
-        if (known != null && known.waiting) {
+        if (known != null && known.isUnanswered()) {
             if (attempt != null && known.attempt != null && attempt.isAfter(known.attempt)) {
                 attempt = known.attempt;
             }
-            if (known.orphaned) {
-                known.orphaned = false;
+            if (known.state == State.ORPHANED) {
+                known.state = State.ROUTING;
                 unanswered.remove(known);
                 unanswered.add(known);
                 answer(effects);
@@ -253,16 +258,15 @@ public final class Inbound {
             effects.append(new InboundReceived(session, packet.packetId(), row));
         }
         pastRestored |= exchange.sequence.number() > lastRestored;
-        exchange.evicted = false;
-        exchange.fromBackup = false;
+        exchange.origin = Origin.CLIENT;
         exchange.message = packet.message();
         exchange.attempt = attempt;
         exchange.receivedMillis = nowMillis;
-        if (exchange.restored || exchange.retry) {
+        if (exchange.state == State.RESTORED || exchange.retry) {
             lastAgain = Math.max(lastAgain, exchange.sequence.number());
         }
         cameAgain(exchange);
-        exchange.waiting = true;
+        exchange.state = State.ROUTING;
         unanswered.add(exchange);
         if (exchange.outcome != null) {
             answer(effects); // a repeat: not before those that came earlier
@@ -281,7 +285,7 @@ public final class Inbound {
     public boolean reject(
             Publish packet, @Nullable PublishOutcome obstacle, long nowMillis, Effects effects) {
         Exchange last = unnumbered;
-        if (obstacle != null || last != null && (last.waiting || announced != null)) {
+        if (obstacle != null || last != null && (last.isUnanswered() || announced != null)) {
             unnumberedMillis = nowMillis;
         } else if (last == null || Math.abs(nowMillis - unnumberedMillis) > REJECTING_MILLIS) {
             unnumbered = null;
@@ -290,7 +294,7 @@ public final class Inbound {
         Exchange exchange =
                 new Exchange(packet.packetId(), new PublishSequence(session, 0, false), List.of());
         exchange.outcome = obstacle == null && last != null ? last.outcome : obstacle;
-        exchange.waiting = true;
+        exchange.state = State.ROUTING;
         unnumbered = exchange;
         if (attempt != null) {
             attempt = PublishAttempt.OLDEST; // for open exchanges, which are still routed
@@ -327,7 +331,7 @@ public final class Inbound {
         reattached = false;
         pastRestored = false;
         unanswered.removeIf(exchange -> exchange.sequence.number() == 0);
-        unanswered.forEach(exchange -> exchange.orphaned = true);
+        unanswered.forEach(exchange -> exchange.state = State.ORPHANED);
         unnumbered = null;
     }
 
@@ -365,8 +369,8 @@ public final class Inbound {
     }
 
     private void cameAgain(Exchange exchange) {
-        if (exchange.restored) {
-            exchange.restored = false;
+        if (exchange.state == State.RESTORED) {
+            exchange.state = State.IDLE;
             restored--;
         }
     }
@@ -385,7 +389,7 @@ public final class Inbound {
             return;
         }
         for (Exchange each : List.copyOf(exchanges.values())) {
-            if (each.restored) {
+            if (each.state == State.RESTORED) {
                 cameAgain(each);
                 if (each.sequence.number() > lastAgain) {
                     close(each.packetId);
@@ -412,13 +416,12 @@ public final class Inbound {
                 return;
             }
             unanswered.remove();
-            first.waiting = false;
+            boolean orphaned = first.state == State.ORPHANED; first.state = State.IDLE;
             if (!answer.isSuccess() && first.equals(exchanges.get(first.packetId))) {
                 fail(first, answer, effects);
             }
             first.message = null;
-            if (first.orphaned) {
-                first.orphaned = false;
+            if (orphaned) {
                 continue;
             }
             // [MQTT-4.3.3-8]

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * refusal (MQTT 3.x cannot be told), and its retransmission must not reach the other receivers
  * again.
  */
-final class RefusedPublishes {
+public final class RefusedPublishes {
     /** Beyond this, the oldest is forgotten. Far more than clients have in flight. */
     static final int COUNT_MAX = 4_096;
 
@@ -35,7 +35,7 @@ final class RefusedPublishes {
         this.session = session;
     }
 
-    static long fingerprint(Message message) {
+    public static long fingerprint(Message message) {
         CRC32C topic = new CRC32C();
         topic.update(message.topic().utf8());
         CRC32C payload = new CRC32C();

@@ -1,5 +1,9 @@
 package io.carillon.shard;
 
+import io.carillon.shard.queue.Destination.Kind;
+import io.carillon.shard.queue.Destination;
+import io.carillon.shard.queue.Verdicts.Verdict;
+import io.carillon.shard.queue.Verdicts;
 import static io.carillon.session.PublishOutcome.NoSubscribers.NO_SUBSCRIBERS;
 import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
@@ -24,7 +28,7 @@ import io.carillon.shard.handover.HoldingQueues;
 import io.carillon.shard.outbox.DelayedMessages;
 import io.carillon.shard.queue.DeduplicationTable;
 import io.carillon.shard.queue.DeferredPublications;
-import io.carillon.shard.queue.OrderFences;
+
 import io.carillon.shard.queue.QueueWriter;
 import io.carillon.shard.queue.Rejections;
 import io.carillon.shard.queue.SequenceCheck;
@@ -56,16 +60,15 @@ final class PublishIntake {
     private static final PublishOutcome REJECTED_BEFORE =
             Reason.OVERLOADED.because("a queue or store was full when this message was first sent");
 
-    private static final String FENCED =
+    private static final String OVERTAKEN = "this message was rejected on an earlier connection, and later ones are stored";
+private static final String FENCED =
             "an earlier message from this client was rejected; resend them in order";
 
-    /** The fence of messages that could not wait. Those that are waiting came before them. */
-    private static final String BACKLOG = "!backlog";
 
     private final ShardContext shard;
     private final DeduplicationTable deduplication;
     private final Rejections rejections;
-    private final OrderFences fences;
+    private final Verdicts verdicts;
     private final QueueWriter queues;
     private final RetainedStore retained;
     private final DelayedMessages delayed;
@@ -85,8 +88,7 @@ final class PublishIntake {
             ShardStreams streams) {
         this.shard = shard;
         this.deduplication = deduplication;
-        this.rejections = deduplication.rejections();
-        this.fences = deduplication.fences();
+        this.verdicts = deduplication.verdicts(); this.rejections = verdicts.rejections();
         this.queues = queues;
         this.retained = retained;
         this.delayed = delayed;
@@ -166,37 +168,32 @@ final class PublishIntake {
         };
     }
 
-    /** A returned message is stored even on a nearly full disk, because it has no other copy. */
-    private void admit(Arrival arrival) {
-        Publication publication = arrival.publication;
-        deferred.run(); // once there is room, an unnumbered message must not overtake a will
-        boolean blocked =
-                publication.sequence() != null
-                        && publication.source() != Source.RETURNED
-                        && deferred.isBlocked();
-        if (isBehindOverflow(publication)) {
-            store(arrival, true);
-        } else if (blocked && failsOnFullDisk(publication)) {
-            store(arrival, !deferred.isEmpty());
-        } else if (blocked && deferred.hasRoomFor(publication)) {
-            defer(arrival);
-        } else {
-            store(arrival, blocked);
-        }
-    }
+/** A returned message is stored even on a nearly full disk, because it has no other copy. */
+private void admit(Arrival arrival) {
+Publication publication = arrival.publication;
+deferred.run(); // once there is room, an unnumbered message must not overtake a will
+boolean blocked = publication.sequence() != null && publication.source() != Source.RETURNED && deferred.isBlocked();
+shard.journal().attempt(() -> admit(arrival, blocked), arrival::failed); }
+
+private void admit(Arrival arrival, boolean blocked) {
+Publication publication = arrival.publication;
+if (publication.sequence() != null && verdicts.isBehindOverflow(publication)) { store(arrival, true); }
+else if (blocked && failsOnFullDisk(publication)) { store(arrival, !deferred.isEmpty()); }
+else if (blocked && deferred.hasRoomFor(publication)) { defer(arrival); }
+else { store(arrival, blocked); } }
 
     private void defer(Arrival arrival) {
         Publication publication = arrival.publication;
         boolean shown =
                 arrival.purpose instanceof Purpose.Retaining
-                        && retained.showWhileWaiting(publication);
+                        && judge(arrival).allowsStoring() && retained.showWhileWaiting(publication);
         deferred.add(
                 publication,
                 () -> {
                     if (shown) {
                         retained.stopShowing(publication);
                     }
-                    store(arrival, false);
+                    shard.journal().attempt(() -> store(arrival, false), arrival::failed);
                 });
     }
 
@@ -212,108 +209,57 @@ final class PublishIntake {
                 && shard.settings().features().allows(Capability.PUBLISH_ATTEMPTS);
     }
 
-    private boolean isBehindOverflow(Publication publication) {
-        try {
-            return fences.hasRejected(publication, BACKLOG);
-        } catch (StorageException e) {
-            LOG.error("shard {} failed to read a fence", shard.number(), e);
-            return true;
-        }
-    }
 
-    private void store(Arrival arrival, boolean blocked) {
-        PublishSequence sequence = arrival.publication.sequence();
-        shard.journal()
-                .attempt(
-                        () -> {
-                            fences.prepare();
-                            if (QueueWriter.areOfFormerLeadership(arrival.targets)) {
-                                arrival.respond(NOT_LEADER);
-                            } else if (sequence == null) {
-                                write(
-                                        arrival,
-                                        arrival.publication.attempt() == null
-                                                ? arrival.receipt
-                                                : arrival);
-                            } else {
-                                storeOnce(arrival, sequence, blocked);
-                            }
-                        },
-                        e -> {
-                            if (!(e instanceof ShardStopped)) {
-                                LOG.error("shard {} failed to store a message", shard.number(), e);
-                            }
+private Verdict judge(Arrival arrival) { deduplication.prepare(); return verdicts.judge(arrival.publication, arrival.destination); }
 
-                            deduplication.forget();
-                            arrival.done(shard.journal().failure());
-                        });
-    }
+private void store(Arrival arrival, boolean blocked) {
+if (QueueWriter.areOfFormerLeadership(arrival.targets)) { arrival.respond(NOT_LEADER); return; }
+Publication publication = arrival.publication;
+Verdict verdict = judge(arrival);
+arrival.isNew = verdict != Verdict.DUPLICATE;
+if (blocked && arrival.isNew && verdict != Verdict.REJECTED_BEFORE) {
+arrival.overflowed = publication.transmission() == null;
+queues.refuse(publication, arrival.targets, arrival); return; }
+switch (verdict) {
+case STORE, RETRY -> {
+write(arrival, publication.sequence() == null && arrival.receipt == null ? null : arrival);
+if (!arrival.rejected && !arrival.sentBack) { verdicts.stored(publication, arrival.destination, verdict); } }
+case DUPLICATE -> repeat(arrival);
+case REJECTED_BEFORE -> arrival.done(rejectedBefore(arrival));
+case FENCED -> {
+shard.metrics().refused.increment();
+// Behind a full member, a QoS 2 message keeps its number at every feature level.
+Reason reason = arrival.purpose instanceof Purpose.Member ? Reason.SINK_FULL : Reason.OVERLOADED;
+arrival.done(reason.because(publication.attempt() == null ? OVERTAKEN : FENCED)); }
+case SUPERSEDED -> {
+shard.metrics().duplicates.increment();
+if (arrival.purpose instanceof Purpose.Retaining) { queues.respond(arrival, STORED); }
+else { verdicts.superseded(publication); arrival.done(StalePublishFilter.SUPERSEDED); } } } }
 
-    private void storeOnce(Arrival arrival, PublishSequence sequence, boolean blocked) {
-        Publication publication = arrival.publication;
-        String via = arrival.via();
-        rejections.prepare();
-        boolean seen = deduplication.isKnown(sequence, via);
-        boolean unstored =
-                (seen || mayBeRepeat(publication, sequence))
-                        && rejections.contains(sequence, Rejections.unstored(via));
-        if (seen && !unstored) {
-            if (publication.source().isBroker() && shard.journal().takesMore()) {
-                // Its retries can outlast the row.
-                shard.queues().add(deduplication.takes(sequence, via));
-                shard.journal().seal();
-            }
-            queues.repeat(publication, sequence, via, arrival.targets, arrival.receipt);
-            return;
-        }
-        arrival.isNew = true;
-        if (unstored && !publication.keepsItsNumber()) {
-            boolean dropped = rejections.contains(sequence, Rejections.dropped(via));
-            arrival.done(dropped ? RetainedStore.FULL : rejectedBefore(sequence, via));
-        } else if (unstored
-                && (arrival.purpose instanceof Purpose.Matching
-                        || arrival.purpose instanceof Purpose.Retaining
-                        || arrival.purpose instanceof Purpose.Appending)
-                && deduplication.isOvertaken(
-                        publication, sequence, via, Rejections.unstored(via))) {
-            arrival.done(REJECTED_BEFORE);
-        } else if (blocked) {
-            arrival.overflowed = true;
-            queues.refuse(publication, arrival.targets, arrival);
-        } else {
-            write(arrival, arrival);
-            if (unstored && !arrival.rejected && !arrival.sentBack) {
-                rejections.set(sequence, Rejections.unstored(via), false);
-            }
-        }
-    }
+private void repeat(Arrival arrival) {
+Publication publication = arrival.publication;
+PublishSequence sequence = Objects.requireNonNull(publication.sequence());
+if (publication.source().isBroker() && shard.journal().takesMore()) {
+// Its retries can outlast the row.
+shard.queues().add(verdicts.takes(sequence, arrival.destination.via()));
+shard.journal().seal(); }
+queues.repeat(publication, sequence, arrival.destination.via(), arrival.targets, arrival.receipt); }
 
-    private PublishOutcome rejectedBefore(PublishSequence sequence, @Nullable String via) {
+
+    private PublishOutcome rejectedBefore(Arrival arrival) {
+PublishSequence sequence = Objects.requireNonNull(arrival.publication.sequence());
+String via = arrival.destination.via();
+if (!arrival.publication.keepsItsNumber() && rejections.contains(sequence, Rejections.dropped(via))) { return RetainedStore.FULL; }
         return via != null && rejections.contains(sequence, Rejections.memberFull(via))
                 ? Reason.SINK_FULL.because(
                         DropRecord.shortened(via) + ": the queue of a member was full")
                 : REJECTED_BEFORE;
     }
 
-    /** A former leader's copy is not marked as a repeat, and may arrive after its successor's. */
-    private boolean mayBeRepeat(Publication publication, PublishSequence sequence) {
-        return sequence.repeat()
-                || shard.settings().isClustered()
-                        && (publication.qos() == QoS.EXACTLY_ONCE || publication.keepsItsNumber());
-    }
 
     private void write(Arrival arrival, @Nullable Receipt receipt) {
         Publication publication = arrival.publication;
-        if (fences.mayBlock(publication) && fences.blocks(publication, arrival.fence())) {
-            shard.metrics().refused.increment();
-            // Behind a full member, a QoS 2 message keeps its number at every feature level.
-            Reason reason =
-                    arrival.purpose instanceof Purpose.Member
-                            ? Reason.SINK_FULL
-                            : Reason.OVERLOADED;
-            queues.respond(receipt, reason.because(FENCED));
-            return;
-        }
+        
         switch (arrival.purpose) {
             case Purpose.Matching _ -> queues.enqueue(publication, arrival.targets, receipt);
             case Purpose.Retaining _ -> retained.retain(publication, receipt);
@@ -378,7 +324,7 @@ final class PublishIntake {
         PublishOutcome outcome = holding.add(arrival.publication, group);
         PublishSequence sequence = arrival.publication.sequence();
         if (sequence != null && outcome.isSuccess()) {
-            shard.queues().add(deduplication.takes(sequence, arrival.via()));
+            shard.queues().add(verdicts.takes(sequence, arrival.destination.via()));
         }
         return outcome;
     }
@@ -387,7 +333,8 @@ final class PublishIntake {
     private final class Arrival implements Receipt {
         final Publication publication;
         final Purpose purpose;
-        final Targets targets;
+        final Destination destination;
+final Targets targets;
         final @Nullable Receipt receipt;
         boolean isNew;
         boolean overflowed;
@@ -406,40 +353,28 @@ final class PublishIntake {
             this.publication = publication;
             this.purpose = purpose;
             this.targets = targets;
-            this.receipt = receipt;
+            this.receipt = receipt; this.destination = destination();
         }
 
-        /** Names the receiver when the shard as a whole rejects it. */
-        String fence() {
-            return purpose instanceof Purpose.Delaying ? "!delayed" : Rejections.unstored(via());
-        }
 
-        @Nullable String via() {
-            return switch (purpose) {
-                case Purpose.Matching _, Purpose.Delaying _ -> null;
-                case Purpose.Retaining _ -> DeduplicationTable.RETAINED;
-                case Purpose.Appending(PartitionId partition) -> streams.via(partition);
-                // Returned messages overtake those that wait for room.
-                case Purpose.Member(String group, long _) ->
-                        publication.source() == Source.RETURNED ? "!returned/" + group : group;
-            };
-        }
+private Destination destination() { return switch (purpose) {
+case Purpose.Matching _ -> Destination.SUBSCRIBERS;
+case Purpose.Delaying _ -> Destination.DELAYED;
+case Purpose.Retaining _ -> Destination.RETAINED;
+case Purpose.Appending(PartitionId partition) -> Destination.of(Kind.ORDERED, streams.via(partition));
+// Returned messages overtake those that wait for room.
+case Purpose.Member(String group, long _) -> Destination.of(Kind.GROUP, publication.source() == Source.RETURNED ? "!returned/" + group : group); }; }
+
+void failed(RuntimeException e) {
+if (!(e instanceof ShardStopped)) { LOG.error("shard {} failed to store a message", shard.number(), e); }
+deduplication.forget(); done(shard.journal().failure()); }
 
         @Override
         public void done(PublishOutcome outcome) {
-            PublishSequence sequence = publication.sequence();
             rejected = isUnstored(outcome);
             sentBack = outcome == NOT_LEADER;
-            if (rejected && outcome.needsRetry()) {
-                raiseFence();
-            }
-            if (sequence == null || !rejected) {
-                respond(outcome);
-            } else if (isNew && shard.journal().isOpen()) {
-                record(sequence, outcome);
-            } else {
-                respondUnrecorded();
-            }
+            if (!rejected) { respond(outcome); return; }
+shard.journal().attempt(() -> record(outcome), e -> { LOG.error("shard {} failed to record a rejection", shard.number(), e); respondUnrecorded(); });
         }
 
         /** A full queue records its own rejection, together with the other receivers' entries. */
@@ -450,31 +385,17 @@ final class PublishIntake {
                     : outcome instanceof Dropped && purpose instanceof Purpose.Retaining;
         }
 
-        private void raiseFence() {
-            try {
-                fences.raise(publication, overflowed ? BACKLOG : fence());
-            } catch (StorageException e) {
-                LOG.error("shard {} failed to record a fence", shard.number(), e);
-            }
-        }
 
-        private void record(PublishSequence sequence, PublishOutcome outcome) {
-            try {
-                rejections.set(sequence, Rejections.unstored(via()), true);
-                if (purpose instanceof Purpose.Member(String group, long _)
-                        && outcome instanceof Rejected(Reason reason, _)
-                        && reason == Reason.SINK_FULL) {
-                    rejections.set(sequence, Rejections.memberFull(group), true);
-                }
-                if (outcome instanceof Dropped && !publication.keepsItsNumber()) {
-                    rejections.set(sequence, Rejections.dropped(via()), true);
-                }
-                shard.journal().whenDurable(() -> respond(outcome), this::respondUnrecorded);
-            } catch (StorageException e) {
-                LOG.error("shard {} failed to record a rejection", shard.number(), e);
-                respondUnrecorded();
-            }
-        }
+private void record(PublishOutcome outcome) {
+if (outcome.needsRetry()) { verdicts.fence(publication, overflowed ? Destination.BACKLOG : destination); }
+PublishSequence sequence = publication.sequence();
+if (sequence == null) { respond(outcome); return; }
+if (!isNew || !shard.journal().isOpen()) { respondUnrecorded(); return; }
+verdicts.rejected(publication, destination);
+if (purpose instanceof Purpose.Member(String group, long _) && outcome instanceof Rejected(Reason reason, _) && reason == Reason.SINK_FULL) {
+rejections.set(sequence, Rejections.memberFull(group), true); }
+if (outcome instanceof Dropped && !publication.keepsItsNumber()) { rejections.set(sequence, Rejections.dropped(destination.via()), true); }
+shard.journal().whenDurable(() -> respond(outcome), this::respondUnrecorded); }
 
         /** In a cluster the sender repeats it, and all behind it, until a leader can decide. */
         private void respondUnrecorded() {

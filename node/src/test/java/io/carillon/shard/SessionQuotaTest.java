@@ -60,7 +60,7 @@ final class SessionQuotaTest {
     /** With ids, filters and wills, whether their clients are there or not. */
     @Test
     void aClusterReservesHeapForRoutesAndForAFailedNode() {
-        SessionLimits limits = new SessionLimits(1_000, 0, 65_535, false, () -> 0, 3, 1_000);
+        SessionLimits limits = new SessionLimits(1_000, 0, 65_535, false, () -> 0, 3, 1_000, 0);
         SessionQuota quota = new SessionQuota(limits, new AtomicLong(500), () -> 100);
         assertNull(quota.exceededBy(100, null));
         assertEquals("mqtt.sessions.maxBytes", quota.exceededBy(101, null));
@@ -157,7 +157,7 @@ final class SessionQuotaTest {
     private static ShardSettings evicting(long userBytesMax) {
         return with(
                 new SessionLimits(
-                        Long.MAX_VALUE, userBytesMax, 65_535, false, () -> 0, 1, Long.MAX_VALUE));
+                        Long.MAX_VALUE, userBytesMax, 65_535, false, () -> 0, 1, Long.MAX_VALUE, 0));
     }
 
     @Test

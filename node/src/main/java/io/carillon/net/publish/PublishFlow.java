@@ -259,7 +259,9 @@ public final class PublishFlow implements AckQueue.Sink {
     private boolean route(Publish packet, PublishRoute route, Match match) {
         detectBridge(packet);
         PendingAck ack = new PendingAck(acks, packet.packetId(), packet.qos());
-        PublishOutcome outcome = broker.router().publish(publication(packet), match, ack);
+        Publication publication = publication(packet);
+if (resends == null && session instanceof DurableLink && shardsSupport(Capability.TRANSMISSIONS)) { publication = publication.sentAs(packet); }
+PublishOutcome outcome = broker.router().publish(publication, match, ack);
         if (outcome != null) {
             acks.answer(packet.packetId(), packet.qos(), outcome);
         } else {
@@ -316,14 +318,9 @@ public final class PublishFlow implements AckQueue.Sink {
     }
 
     /** A standalone node needs no feature level: it stores fences in a released format. */
-    private @Nullable PublishAttempt attempt(Publish packet) {
-        return resends != null
-                        && packet.qos().acknowledged()
-                        && (!broker.sessions().leadersChange()
-                                || broker.features().shards().allows(Capability.PUBLISH_ATTEMPTS))
-                ? resends.attempt()
-                : null;
-    }
+    private boolean shardsSupport(Capability capability) { return !broker.sessions().leadersChange() || broker.features().shards().allows(capability); }
+
+private @Nullable PublishAttempt attempt(Publish packet) { return resends != null && packet.qos().acknowledged() && shardsSupport(Capability.PUBLISH_ATTEMPTS) ? resends.attempt() : null; }
 
     private void answered(int packetId, ReasonCode reason, PublishOutcome outcome) {
         if (resends != null) {

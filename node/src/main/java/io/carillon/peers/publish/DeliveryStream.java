@@ -1,5 +1,7 @@
 package io.carillon.peers.publish;
 
+import java.util.ArrayDeque;
+import java.util.Queue;
 import io.carillon.cluster.NodeId;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Reason;
@@ -24,7 +26,9 @@ final class DeliveryStream {
 
     static final PublishOutcome NO_QUORUM = Reason.NOT_SENT.because("a shard has no quorum");
 
-    private final int shard;
+    private static final long UNREPORTED_BYTES_MAX = 256 * 1024;
+
+private final int shard;
     private final DeliveryBudget budget;
 
     private volatile State state;
@@ -35,6 +39,8 @@ final class DeliveryStream {
     private int holds;
     private boolean refused;
     private long lastNumber;
+private final Queue<PendingDelivery> unreported = new ArrayDeque<>(0);
+private long unreportedBytes;
 
     // The ends of the list of what is not answered.
     private @Nullable PendingDelivery oldest;
@@ -70,7 +76,7 @@ final class DeliveryStream {
         refused = false;
         if (next != null) {
             leaderlessMillis = 0;
-            enter(State.AVAILABLE);
+            enter(State.AVAILABLE); unreported.forEach(this::add); unreported.clear(); unreportedBytes = 0;
         } else if (state == State.AVAILABLE) {
             enter(State.FAILING_OVER);
         }
@@ -89,7 +95,12 @@ final class DeliveryStream {
         return isUnavailable() && (failsFast || !budget.admits(bytes.get()));
     }
 
-    /** Counts time without a leader; true if that has just made the shard unavailable. */
+    /** Keeps the latest rejections for the next leader, which records them before it stores later messages. */
+void reportLater(PendingDelivery rejected) {
+unreported.add(rejected); unreportedBytes += rejected.bytes();
+while (unreportedBytes > UNREPORTED_BYTES_MAX) { unreportedBytes -= unreported.remove().bytes(); } }
+
+/** Counts time without a leader; true if that has just made the shard unavailable. */
     boolean age(long millis, long failoverMillisMax) {
         if (state != State.FAILING_OVER) {
             return false;

@@ -1,5 +1,6 @@
 package io.carillon.peers.publish;
 
+import io.carillon.session.PublishAttempt;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.peers.PeerMessage.Part;
 import io.carillon.record.PublishSequence;
@@ -161,8 +162,8 @@ final class PendingDelivery {
     /** Its shard is unavailable. */
     void reject() {
         if (share != null) {
-            share.notSent();
-        }
+            share.notSent(); }
+if (!done && publication.transmission() != null) { stream.reportLater(new PendingDelivery(publication.in(PublishAttempt.OLDEST.failed()), stream, purpose, Receipt.failingFast(_ -> {}))); }
         done(DeliveryStream.NO_QUORUM);
     }
 

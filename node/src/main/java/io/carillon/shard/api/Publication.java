@@ -1,5 +1,7 @@
 package io.carillon.shard.api;
 
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.session.Transmission;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.record.Author;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param source decides what a full receiver does with it
  * @param attempt null unless its publisher resends rejected messages in order
  * @param addresses set by the router for each work queue or sink that has gained partitions
+ * @param transmission null unless a retransmission is recognized by its packet
  */
 public record Publication(
         Message message,
@@ -34,7 +37,7 @@ public record Publication(
         @Nullable Principal principal,
         Source source,
         @Nullable PublishAttempt attempt,
-        List<PartitionAddress> addresses) {
+        List<PartitionAddress> addresses, @Nullable Transmission transmission) {
     /** Who keeps the message if a receiver has no room. */
     public enum Source {
         /** Its publisher, which gets the rejection. */
@@ -99,7 +102,7 @@ public record Publication(
                 principal,
                 source,
                 attempt,
-                List.of());
+                List.of(), null);
     }
 
     public Publication(Message message, QoS qos, boolean retain, @Nullable String publisherId) {
@@ -134,7 +137,7 @@ public record Publication(
                 principal,
                 source,
                 attempt,
-                addresses);
+                addresses, transmission);
     }
 
     public Publication withMessage(Message other) {
@@ -148,7 +151,7 @@ public record Publication(
                 principal,
                 source,
                 attempt,
-                addresses);
+                addresses, transmission);
     }
 
     public Publication addressedTo(List<PartitionAddress> partitions) {
@@ -161,11 +164,12 @@ public record Publication(
                 sequence,
                 principal,
                 source,
-                attempt,
-                partitions);
+                attempt, partitions, transmission);
     }
 
-    public Publication in(PublishAttempt other) {
+    public Publication sentAs(Publish packet) { return new Publication(message, qos, retain, publisherId, attachment, sequence, principal, source, attempt, addresses, new Transmission(packet.packetId(), packet.dup())); }
+
+public Publication in(PublishAttempt other) {
         return new Publication(
                 message,
                 qos,
@@ -176,7 +180,7 @@ public record Publication(
                 principal,
                 source,
                 other,
-                addresses);
+                addresses, transmission);
     }
 
     /**

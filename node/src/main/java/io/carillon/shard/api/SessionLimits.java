@@ -13,6 +13,7 @@ import java.util.function.IntSupplier;
  * @param offlineMax offline sessions that one shard keeps in the heap; depends on the feature level
  * @param nodes the size of the cluster, whose nodes take over the sessions of a failed one
  * @param heapBytesMax sessions after such a failover, and routes, together
+ * @param expiryMillisMax the longest session expiry, which deduplication must outlast
  */
 public record SessionLimits(
         long bytesMax,
@@ -21,7 +22,7 @@ public record SessionLimits(
         boolean forAnyUser,
         IntSupplier offlineMax,
         int nodes,
-        long heapBytesMax) {
+        long heapBytesMax, long expiryMillisMax) {
     public static final SessionLimits NONE = new SessionLimits(Long.MAX_VALUE, 0, 65_535, false);
 
     /** Without eviction and without a reserve. */
@@ -32,8 +33,7 @@ public record SessionLimits(
                 filterBytesMax,
                 forAnyUser,
                 () -> Integer.MAX_VALUE,
-                1,
-                Long.MAX_VALUE);
+                1, Long.MAX_VALUE, 0);
     }
 
     /** False if the session must stay in the heap whatever its filters are. */

@@ -1,5 +1,8 @@
 package io.carillon.shard.queue;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import io.carillon.metadata.Capability;
 import io.carillon.record.DeduplicationRow;
 import io.carillon.record.PublishSequence;
@@ -21,207 +24,96 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A shard's sequence numbers of each exactly-once publisher. A row is kept as long as its publisher
- * may come back after a crash and send again: a week for a session, an hour for a will, which the
- * broker itself publishes again when it starts. So their number is bounded by the publishers of
- * that time.
- */
-public final class DeduplicationTable {
-    /** Not a filter: the message becomes its topic's retained one. */
-    public static final String RETAINED = "$retained";
+/** A shard's deduplication rows: their cache and their expiry. A row lasts as long as its source may send a message again. */
+public final class DeduplicationTable implements DeduplicationRows {
+/** Not a filter: the message becomes its topic's retained one. */
+public static final String RETAINED = "$retained";
 
-    /** The start of the name under which a stream's partition records its messages. */
-    public static final String STREAM = "$stream/";
+/** The start of the name under which a stream's partition records its messages. */
+public static final String STREAM = "$stream/";
 
-    public static final long SESSION_KEPT_MILLIS = Duration.ofDays(7).toMillis();
-    public static final long WILL_KEPT_MILLIS = Duration.ofHours(1).toMillis();
+/** The minimum for a session's rows; a longer session expiry extends it. */
+public static final long SESSION_KEPT_MILLIS = Duration.ofDays(7).toMillis();
 
-    private static final int ROWS_PER_TICK = 200;
-    private static final int SOURCES_MAX = 10_000;
+public static final long WILL_KEPT_MILLIS = Duration.ofHours(1).toMillis();
 
-    /**
-     * So many seconds of this leadership come before anything is forgotten: the wills of the last
-     * run are published again, and what nodes owe each other is here.
-     */
-    public static final int STEADY_TICKS = 600;
+/** A new leader removes no row for so many seconds, in which wills and other nodes' backlogs arrive. */
+public static final int STEADY_TICKS = 600;
 
-    private final ShardContext shard;
-    private final Rejections rejections;
-    private final OrderFences fences;
-    private final byte[] first;
-    private byte[] from;
-    private int ticks;
+/** A session's expiry starts up to 1.5 times the largest keep-alive after its last message. */
+private static final long DISCONNECT_MILLIS_MAX = 65_535 * 1_500L;
 
-    /** What {@link #isKnown} has just read: a retry on a standalone node must not lower it. */
-    private TakenNumbers lastRead = TakenNumbers.NONE;
+private static final int ROWS_PER_TICK = 200;
+private static final int CACHED_MAX = 10_000;
+private static final int UNFLUSHED_MAX = 1_024;
 
-    /**
-     * What is here of the sources that were heard of last; in a cluster only. There everything is
-     * compared: a copy may come by way of a former leader of the publisher's session, or from a
-     * node that had lost sight of this leader, long after the message itself.
-     */
-    private final LinkedHashMap<PublishSource, TakenNumbers> sources =
-            new LinkedHashMap<>(0, 0.75f, true);
+private final ShardContext shard;
+private final Verdicts verdicts;
+private final FenceFilter fenceFilter;
+private final LinkedHashMap<PublishSource, Optional<TakenNumbers>> cache = new LinkedHashMap<>(0, 0.75f, true);
 
-    public DeduplicationTable(ShardContext shard) {
-        this.shard = shard;
-        this.rejections = new Rejections(shard);
-        this.fences = new OrderFences(shard);
-        this.first = Keys.shard(shard.number());
-        this.from = first;
-    }
+/** Changes that may not be readable yet. Flushing instead would split a message's record. */
+private final Map<PublishSource, TakenNumbers> unflushed = new HashMap<>();
 
-    /**
-     * True if a message is here already. Alone, only what may have been routed before is looked
-     * for.
-     *
-     * @param via see {@link PublishSource}
-     */
-    public boolean isKnown(PublishSequence sequence, @Nullable String via) {
-        PublishSource source = new PublishSource(sequence.session(), via);
-        boolean clustered = shard.settings().isClustered();
-        if (!clustered && !sequence.repeat()) {
-            return false;
-        }
-        lastRead = clustered ? taken(source) : stored(source);
-        return lastRead.has(sequence.number());
-    }
+private boolean invalid;
+private final byte[] first;
+private byte[] from;
+private int ticks;
 
-    /**
-     * Whether a rejected message may no longer be stored, because the receiver may have a later
-     * one. After a failover the cluster repeats messages itself, also those of MQTT 5 publishers,
-     * which have no {@link OrderFences}.
-     */
-    public boolean isOvertaken(
-            Publication publication,
-            PublishSequence sequence,
-            @Nullable String via,
-            String rejection) {
-        return publication.attempt() == null
-                && publication.source() == Publication.Source.PUBLISHER
-                && shard.settings().isClustered()
-                && shard.settings().features().allows(Capability.PUBLISH_ATTEMPTS)
-                && !rejections.containsAllAfter(
-                        sequence,
-                        taken(new PublishSource(sequence.session(), via)).newest(),
-                        rejection);
-    }
+public DeduplicationTable(ShardContext shard) {
+this.shard = shard;
+this.verdicts = new Verdicts(this, shard.settings().isClustered(), shard.settings().features().gate(Capability.PUBLISH_ATTEMPTS));
+this.fenceFilter = new FenceFilter(shard);
+this.first = Keys.shard(shard.number()); this.from = first; }
 
-    private TakenNumbers taken(PublishSource source) {
-        TakenNumbers known = sources.get(source);
-        if (known == null) {
-            known = stored(source);
-            learn(source, known);
-        }
-        return known;
-    }
+public Verdicts verdicts() { return verdicts; }
 
-    private TakenNumbers stored(PublishSource source) {
-        shard.journal().flush();
-        byte[] key = Keys.origin(shard.number(), source.session(), source.via());
-        byte[] value = shard.store().get(Spaces.ORIGINS, key);
-        return value == null ? TakenNumbers.NONE : Rows.decodeOrigin(value).taken();
-    }
+/** Call before a message is judged, while the open record may still be closed. */
+public void prepare() {
+if (invalid || unflushed.size() > UNFLUSHED_MAX) {
+shard.journal().flush();
+if (invalid) {
+// A fence applies even if the log has refused it.
+cache.keySet().removeIf(source -> !OrderFences.owns(source.via())); }
+unflushed.clear(); invalid = false; } }
 
-    /**
-     * The message is taken: what is to be recorded with it. The messages of a session come in their
-     * order, but those of a shared subscription: other members have some of them, and may leave.
-     */
-    public Received takes(PublishSequence sequence, @Nullable String via) {
-        long number = sequence.number();
-        TakenNumbers taken = (sequence.repeat() ? lastRead : TakenNumbers.NONE).upTo(number);
-        if (shard.settings().isClustered()) {
-            PublishSource source = new PublishSource(sequence.session(), via);
-            TakenNumbers before = taken(source);
-            boolean isShared = via != null && !via.equals(RETAINED) && !via.startsWith(STREAM);
-            taken = isShared ? before.with(number) : before.upTo(number);
-            learn(source, taken);
-        }
-        return new Received(sequence.session(), via, taken);
-    }
+/** The newest changes were not stored. */
+public void forget() { invalid |= !unflushed.isEmpty() || !cache.isEmpty(); }
 
-    /**
-     * True if a retained message must not replace what is there: it comes by way of a former
-     * connection of its publisher, and of the present one something was here already. What was not
-     * acknowledged to the former one the client has sent again, or forgotten. In a cluster only.
-     */
-    public boolean isLate(Publication publication) {
-        if (!shard.settings().isClustered()) {
-            return false;
-        }
-        PublishSequence sequence = publication.sequence();
+@Override public @Nullable TakenNumbers get(PublishSource source) {
+if (OrderFences.owns(source.via()) && !fenceFilter.mayContain(source.session())) { return null; }
+Optional<TakenNumbers> row = cache.get(source);
+if (row == null) { row = Optional.ofNullable(unflushed.get(source)).or(() -> read(source)); cache(source, row); }
+return row.orElse(null); }
 
-        PublishSequence connection = connection(publication);
-        return connection != null
-                && (sequence == null || sequence.session() < 0)
-                && taken(new PublishSource(connection.session(), RETAINED)).newest()
-                        > connection.number();
-    }
+private Optional<TakenNumbers> read(PublishSource source) {
+byte[] key = Keys.origin(shard.number(), source.session(), source.via());
+return Optional.ofNullable(shard.store().get(Spaces.ORIGINS, key)).map(value -> Rows.decodeOrigin(value).taken()); }
 
-    /** Like {@link #takes}, for a message that is stored outside the queues. */
+private void cache(PublishSource source, Optional<TakenNumbers> row) { cache.put(source, row); if (cache.size() > CACHED_MAX) { cache.pollFirstEntry(); } }
+
+@Override public void put(PublishSource source, TakenNumbers value) {
+if (!shard.journal().isOpen()) { return; }
+shard.queues().add(stage(source, value));
+if (OrderFences.owns(source.via())) { cache(source, Optional.of(value)); fenceFilter.add(source.session()); } }
+
+@Override public Received stage(PublishSource source, TakenNumbers value) {
+unflushed.put(source, value); cache.replace(source, Optional.of(value));
+return new Received(source.session(), source.via(), value); }
+
+@Override public boolean mayHaveFences() { return !fenceFilter.isEmpty(); }
+
+    /** Like {@link Verdicts#takes}, for a message that is stored outside the queues. */
     public RowChange row(PublishSequence sequence) {
         return new RowChange(
                 Spaces.ORIGINS,
                 Keys.origin(shard.number(), sequence.session(), null),
-                Rows.encode(new DeduplicationRow(takes(sequence, null).taken(), shard.now())));
-    }
-
-    /** A retained message is taken: what is to be recorded with it. */
-    public Heard retained(Publication publication) {
-        boolean clustered = shard.settings().isClustered();
-        if (!clustered && publication.sequence() == null) {
-            return Heard.NOTHING;
-        }
-        List<Received> received = new ArrayList<>(2);
-        PublishSequence sequence = publication.sequence();
-        if (sequence != null) {
-            received.add(takes(sequence, RETAINED));
-        }
-        PublishSequence connection = clustered ? connection(publication) : null;
-        if (connection != null && !isKnown(connection, RETAINED)) {
-            received.add(takes(connection, RETAINED));
-        }
-        return new Heard(received, shard.now());
-    }
-
-    /** The connection as a source: a negative number that no other has, but by luck. */
-    private static @Nullable PublishSequence connection(Publication publication) {
-        String client = publication.publisherId();
-        if (client == null || publication.attachment() == 0) {
-            return null;
-        }
-        long hash = 0xCBF29CE484222325L;
-        for (int i = 0; i < client.length(); i++) {
-            hash = (hash ^ client.charAt(i)) * 0x100000001B3L;
-        }
-        return new PublishSequence(
-                hash ^ hash >>> 32 | Long.MIN_VALUE, publication.attachment(), false);
-    }
-
-    /** What was taken last was not stored: only what is stored is known. */
-    public void forget() {
-        sources.clear();
-        rejections.invalidate();
-    }
-
-    public OrderFences fences() {
-        return fences;
-    }
-
-    public Rejections rejections() {
-        return rejections;
-    }
-
-    private void learn(PublishSource source, TakenNumbers taken) {
-        sources.put(source, taken);
-        if (sources.size() > SOURCES_MAX) {
-            sources.pollFirstEntry();
-        }
+                Rows.encode(new DeduplicationRow(verdicts.takes(sequence, null).taken(), shard.now())));
     }
 
     /** Called about once a second: looks at some rows, and forgets those that are too old. */
     public void tick() {
+fenceFilter.scanSlice();
         if (ticks < STEADY_TICKS) {
             ticks++;
             return;
@@ -236,9 +128,10 @@ public final class DeduplicationTable {
                     return;
                 }
                 byte[] key = cursor.key();
-                if (isOld(Keys.originOf(key), Rows.decodeOrigin(cursor.value()))) {
+                if (isOld(key, Rows.decodeOrigin(cursor.value()))) {
                     String via = Keys.originViaOf(key);
                     shard.journal().append(new OriginForgotten(Keys.originOf(key), via));
+if (OrderFences.owns(via)) { fenceFilter.removed(); }
                 }
                 more = cursor.next();
                 from = key;
@@ -246,8 +139,11 @@ public final class DeduplicationTable {
         }
     }
 
-    private boolean isOld(long session, DeduplicationRow row) {
-        long kept = session < 0 ? WILL_KEPT_MILLIS : SESSION_KEPT_MILLIS;
-        return shard.clock().hasPassed(row.atMillis() + kept);
-    }
+
+private boolean isOld(byte[] key, DeduplicationRow row) {
+String via = Keys.originViaOf(key);
+long source = Keys.originOf(key);
+boolean ofSession = source >= 0 || source == FenceFilter.MARKER || OrderFences.OVERTAKEN.equals(via) || OrderFences.PACKET.equals(via);
+long kept = ofSession ? Math.max(SESSION_KEPT_MILLIS, shard.settings().sessions().expiryMillisMax() + DISCONNECT_MILLIS_MAX) : WILL_KEPT_MILLIS;
+return shard.clock().hasPassed(row.atMillis() + kept); }
 }

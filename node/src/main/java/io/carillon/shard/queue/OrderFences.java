@@ -1,5 +1,8 @@
 package io.carillon.shard.queue;
 
+import io.carillon.session.RefusedPublishes;
+import io.carillon.shard.store.PublishSource;
+import io.carillon.session.Transmission;
 import io.carillon.record.PublishSequence;
 import io.carillon.record.Rows;
 import io.carillon.record.ShardRecord.Received;
@@ -13,123 +16,101 @@ import java.util.LinkedHashMap;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * For each publisher, QoS and receiver, the latest {@link PublishAttempt} that had a message
- * rejected. The fences are stored with the rejections, and expire, as rows of the {@link
- * DeduplicationTable}, so the next leader has them.
+/** Keeps a publisher's order at a destination that has rejected one of its messages.
+ *
+ * <p>If the publisher resends rejected messages, the rest of its {@link PublishAttempt} is rejected. Otherwise later messages pass, and the
+ * retransmission of one that they have overtaken is rejected again.
  */
-public final class OrderFences {
+record OrderFences(DeduplicationRows rows, boolean clustered) {
+/** The latest attempt that had a message rejected. */
+static final String ATTEMPT = "!fence";
 
-    private static final int CACHED_MAX = 2_048;
+/** The attachment with rejections that are not overtaken yet, or 0; and how often some were. */
+static final String OVERTAKEN = "!fence/overtaken";
 
-    /** The source of a row that is rewritten with each fence. Without it, none is looked up. */
-    private static final long MARKER = PublishSequence.source(-2, -2);
+/** For a rejected packet: that count at the time, and its fingerprint and attachment. */
+static final String PACKET = "!fence/packet";
 
-    private static final String VIA = "!fence";
+/** Bounds the packet rows of a shard. If one is overwritten, its retransmission is stored. */
+private static final int PACKET_SLOTS = 65_536;
 
-    private final ShardContext shard;
+private static final String SUPERSEDED = "!superseded";
 
-    /** The latest fences, whose rows may not be readable yet. */
-    private final LinkedHashMap<Long, PublishAttempt> recent = new LinkedHashMap<>(0);
+static boolean owns(@Nullable String via) { return via != null && via.startsWith(ATTEMPT); }
 
-    private int unflushed;
+boolean mayApply(Publication publication) {
+return hasFailed(publication) || ((publication.attempt() != null || publication.transmission() != null) && rows.mayHaveFences()); }
 
-    /** When the last fence expires; 0 if there is none, and -1 until the marker is read. */
-    private long expiryMillis = -1;
+boolean blocks(Publication publication, Destination destination) {
+return mayApply(publication) && (hasFailed(publication) || hasRejected(publication, destination) || isOvertaken(publication, destination)); }
 
-    OrderFences(ShardContext shard) {
-        this.shard = shard;
-    }
+private static boolean hasFailed(Publication publication) { return publication.attempt() != null && publication.attempt().hasFailed(); }
 
-    /** To be called before a message is placed, while its record may still be closed. */
-    public void prepare() {
-        if (unflushed > CACHED_MAX / 2) {
-            shard.journal().flush();
-            unflushed = 0;
-        }
-        while (recent.size() > CACHED_MAX) {
-            recent.pollFirstEntry();
-        }
-    }
+/** Whether this very destination has rejected a message of the attempt. */
+boolean hasRejected(Publication publication, Destination destination) {
+PublishAttempt attempt = publication.attempt();
+return attempt != null && covers(publication, destination.fence(), attempt.unmarked()); }
 
-    /** False if no fence can apply, which is the usual case. */
-    public boolean mayBlock(Publication publication) {
-        if (publication.attempt() == null) {
-            return false;
-        }
-        if (publication.attempt().hasFailed()) {
-            return true;
-        }
-        if (expiryMillis < 0) {
-            byte[] marker = read(MARKER);
-            expiryMillis =
-                    marker == null
-                            ? 0
-                            : Rows.decodeOrigin(marker).atMillis()
-                                    + DeduplicationTable.WILL_KEPT_MILLIS;
-        }
-        if (expiryMillis > 0 && shard.clock().hasPassed(expiryMillis)) {
-            expiryMillis = 0;
-            recent.clear();
-        }
-        return expiryMillis > 0;
-    }
+/** What follows a superseded message would overtake its resend. */
+boolean followsSuperseded(Publication publication) {
+return publication.attachment() != 0 && publication.source() == Publication.Source.PUBLISHER && covers(publication, SUPERSEDED, new PublishAttempt(publication.attachment(), 0)); }
 
-    /** Whether the message would overtake a rejected one. */
-    public boolean blocks(Publication publication, String receiver) {
-        return (publication.attempt() != null && publication.attempt().hasFailed())
-                || hasRejected(publication, receiver);
-    }
+private boolean covers(Publication publication, String receiver, PublishAttempt attempt) {
+TakenNumbers row = rows.mayHaveFences() ? rows.get(new PublishSource(source(publication, receiver), ATTEMPT)) : null;
+return row != null && !attempt.isAfter(new PublishAttempt(row.newest(), row.missing())); }
 
-    /** The same without what other receivers have rejected. */
-    public boolean hasRejected(Publication publication, String receiver) {
-        PublishAttempt fence = mayBlock(publication) ? fence(source(publication, receiver)) : null;
-        return fence != null
-                && !Objects.requireNonNull(publication.attempt()).unmarked().isAfter(fence);
-    }
+private boolean isOvertaken(Publication publication, Destination destination) {
+Transmission packet = publication.transmission();
+if (packet == null || !packet.dup() || destination.kind() == Destination.Kind.DELAYED) { return false; }
+long source = source(publication, destination.fence());
+TakenNumbers rejected = earlierRejection(publication, packet, source);
 
-    /** The receiver has rejected the message. */
-    public void raise(Publication publication, String receiver) {
-        PublishAttempt attempt = publication.attempt();
-        if (attempt == null || !shard.journal().isOpen()) {
-            return;
-        }
-        long source = source(publication, receiver);
-        PublishAttempt before = fence(source);
-        PublishAttempt fence =
-                before == null || attempt.unmarked().isAfter(before) ? attempt.unmarked() : before;
-        recent.putLast(source, fence);
-        unflushed++;
-        expiryMillis = shard.now() + DeduplicationTable.WILL_KEPT_MILLIS;
-        // Even if it is unchanged: the log may have refused the earlier record.
-        shard.queues()
-                .add(
-                        new Received(
-                                source,
-                                VIA,
-                                new TakenNumbers(fence.attachment(), fence.restarts())));
-        shard.queues().add(new Received(MARKER, VIA, TakenNumbers.NONE));
-    }
+// A client that sends it again on the same connection has seen the rejection.
+return rejected != null && rejected.newest() < overtaken(source).missing() && (isRepeatedByNode(publication) || (int) rejected.missing() != Long.hashCode(publication.attachment())); }
 
-    private @Nullable PublishAttempt fence(long source) {
-        PublishAttempt known = recent.get(source);
-        byte[] row = known == null ? read(source) : null;
-        if (row == null) {
-            return known;
-        }
-        TakenNumbers stored = Rows.decodeOrigin(row).taken();
-        return new PublishAttempt(stored.newest(), stored.missing());
-    }
+private static boolean isRepeatedByNode(Publication publication) { PublishSequence sequence = publication.sequence(); return sequence != null && sequence.session() < 0 && sequence.repeat(); }
 
-    private byte @Nullable [] read(long source) {
-        return shard.store().get(Spaces.ORIGINS, Keys.origin(shard.number(), source, VIA));
-    }
+void supersede(Publication publication) { raise(publication, SUPERSEDED, new PublishAttempt(publication.attachment(), 0)); }
+
+/** The destination has rejected the message. */
+void raise(Publication publication, Destination destination) {
+if (publication.transmission() instanceof Transmission packet) { remember(publication, packet, source(publication, destination.fence())); }
+else if (publication.attempt() instanceof PublishAttempt attempt) { raise(publication, destination.fence(), attempt.unmarked()); } }
+
+private void raise(Publication publication, String receiver, PublishAttempt attempt) {
+PublishSource source = new PublishSource(source(publication, receiver), ATTEMPT);
+// Even if it is unchanged: the log may have refused the earlier record.
+rows.put(source, covers(publication, receiver, attempt) ? Objects.requireNonNull(rows.get(source)) : new TakenNumbers(attempt.attachment(), attempt.restarts())); }
+
+private void remember(Publication publication, Transmission packet, long source) {
+TakenNumbers state = overtaken(source);
+TakenNumbers earlier = earlierRejection(publication, packet, source);
+long count = earlier == null ? state.missing() : earlier.newest();
+rows.put(slot(source, packet), new TakenNumbers(count, fingerprint(publication, source) << Integer.SIZE | Integer.toUnsignedLong(Long.hashCode(publication.attachment()))));
+rows.put(new PublishSource(source, OVERTAKEN), count < state.missing() ? state : new TakenNumbers(Math.max(state.newest(), publication.attachment()), count)); }
+
+/** The destination has stored the message. A later connection overtakes nothing: it retransmits first. */
+void passed(Publication publication, Destination destination) {
+if (publication.transmission() != null && rows.mayHaveFences()) {
+long source = source(publication, destination.fence());
+TakenNumbers state = overtaken(source);
+if (publication.attachment() <= state.newest()) { rows.put(new PublishSource(source, OVERTAKEN), new TakenNumbers(0, state.missing() + 1)); } } }
+
+private TakenNumbers overtaken(long source) { return Objects.requireNonNullElse(rows.get(new PublishSource(source, OVERTAKEN)), TakenNumbers.NONE); }
+
+private @Nullable TakenNumbers earlierRejection(Publication publication, Transmission packet, long source) {
+TakenNumbers row = packet.dup() || isRepeatedByNode(publication) ? rows.get(slot(source, packet)) : null;
+return row != null && row.missing() >> Integer.SIZE == fingerprint(publication, source) ? row : null; }
+
+private static PublishSource slot(long source, Transmission packet) { return new PublishSource(-1L - Math.floorMod(source + packet.packetId(), PACKET_SLOTS), PACKET); }
+
+private static long fingerprint(Publication publication, long source) { return (int) PublishSequence.source(source, RefusedPublishes.fingerprint(publication.message())); }
 
     /** A hash, since IDs can be long. Attachments of a standalone node don't apply in a cluster. */
     private long source(Publication publication, String receiver) {
         long scope =
                 PublishSequence.source(
-                        shard.settings().isClustered() ? 1 : 0, publication.qos().level());
+                        clustered ? 1 : 0, publication.qos().level());
         return hash(
                 hash(scope, Objects.requireNonNullElse(publication.publisherId(), "")), receiver);
     }
@@ -141,4 +122,5 @@ public final class OrderFences {
         }
         return hash;
     }
+
 }

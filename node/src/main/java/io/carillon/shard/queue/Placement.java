@@ -43,8 +43,7 @@ final class Placement {
     private final ShardContext shard;
     private final SendScheduler scheduler;
     private final PendingCommits commits;
-    private final Rejections rejections;
-    private final OrderFences fences;
+    private final Verdicts verdicts;
     private final EvictedSessions evicted;
     private final HeldQos0 held;
 
@@ -52,13 +51,12 @@ final class Placement {
             ShardContext shard,
             SendScheduler scheduler,
             PendingCommits commits,
-            DeduplicationTable deduplication,
+            Verdicts verdicts,
             EvictedSessions evicted) {
         this.shard = shard;
         this.scheduler = scheduler;
         this.commits = commits;
-        this.rejections = deduplication.rejections();
-        this.fences = deduplication.fences();
+        this.verdicts = verdicts;
         this.evicted = evicted;
         this.held = new HeldQos0(shard, scheduler);
     }
@@ -104,7 +102,7 @@ final class Placement {
     }
 
     private boolean isFenced(Publication publication, DurableSubscriber queue) {
-        return fences.mayBlock(publication) && fences.blocks(publication, Rejections.of(queue));
+        return verdicts.mayBeFenced(publication) && verdicts.isFenced(publication, Destination.of(queue));
     }
 
     /** An empty queue takes a message of any size, or it would reject that one forever. */
@@ -239,13 +237,13 @@ final class Placement {
                     (publication.qos() == QoS.EXACTLY_ONCE || publication.keepsItsNumber())
                             && !publication.qos().min(target.qos()).acknowledged()
                             && subscriber.online();
-            if (subscriber.isProtected()) {
-                addToProtected(target, subscriber);
+            int before = placed.size();
+if (subscriber.isProtected()) { addToProtected(target, subscriber);
             } else if (canReject(subscriber)) {
                 addToInternal(subscriber);
             } else if (!place(publication, target, subscriber, placed)) {
-                droppedBy(subscriber);
-            }
+                droppedBy(subscriber); }
+if (placed.size() > before && verdicts.mayBeFenced(publication) && canReject(subscriber)) { verdicts.stored(publication, Destination.of(subscriber), Verdicts.Verdict.STORE); }
         }
 
         private void addToProtected(Target target, DurableSubscriber queue) {
@@ -366,11 +364,7 @@ final class Placement {
         private void rejectedBy(DurableSubscriber queue, Reason reason) {
             include(reason.because(isFull(queue)));
             shard.slowed(publication, Cause.QUEUE_NEARLY_FULL, isFull(queue));
-            fences.raise(publication, Rejections.of(queue));
-            PublishSequence sequence = publication.sequence();
-            if (sequence != null) {
-                rejections.set(sequence, Rejections.of(queue), true);
-            }
+            Destination destination = Destination.of(queue); verdicts.fence(publication, destination); verdicts.rejected(publication, destination);
         }
     }
 

@@ -34,7 +34,7 @@ public final class QueueWriter {
     private final ShardContext shard;
     private final PendingCommits commits;
     private final Placement placement;
-    private final DeduplicationTable deduplication;
+    private final Verdicts verdicts;
     private final Rejections rejections;
     private final EvictedSessions evicted;
     private final RetainedConflicts conflicts;
@@ -47,9 +47,7 @@ public final class QueueWriter {
         this.evicted = evicted;
         this.shard = shard;
         this.commits = new PendingCommits(shard, scheduler, deduplication);
-        this.placement = new Placement(shard, scheduler, commits, deduplication, evicted);
-        this.deduplication = deduplication;
-        this.rejections = deduplication.rejections();
+        this.verdicts = deduplication.verdicts(); this.placement = new Placement(shard, scheduler, commits, verdicts, evicted); this.rejections = verdicts.rejections();
         this.conflicts =
                 new RetainedConflicts(new ShardConflictHost(shard, scheduler), shard.retained());
         evicted.loadedFanOut().writeWith(placement::placeBroadcast);
@@ -148,7 +146,7 @@ public final class QueueWriter {
         }
         if (sequence != null && placing.needsRecord()) {
             String via = sharedFilter(sharedMember(targets));
-            shard.queues().add(deduplication.takes(sequence, via));
+            shard.queues().add(verdicts.takes(sequence, via));
             if (placing.hasDropped()) {
                 rejections.set(sequence, Rejections.dropped(via), true);
             }
@@ -193,7 +191,7 @@ public final class QueueWriter {
         }
         for (Target target : lacking) {
             DurableSubscriber queue = (DurableSubscriber) target.subscriber();
-            if (deduplication.isOvertaken(publication, sequence, via, Rejections.of(queue))) {
+            if (verdicts.judge(publication, Destination.of(queue)) == Verdicts.Verdict.REJECTED_BEFORE) {
                 PublishOutcome.Reason reason =
                         queue.kind() == QueueKind.WORK_QUEUE
                                 ? PublishOutcome.Reason.WORK_QUEUE_FULL
@@ -204,9 +202,7 @@ public final class QueueWriter {
         }
         if (!hasRoom()) {
             for (Target target : lacking) {
-                deduplication
-                        .fences()
-                        .raise(publication, Rejections.of((DurableSubscriber) target.subscriber()));
+                verdicts.fence(publication, Destination.of((DurableSubscriber) target.subscriber()));
             }
             // The next leader must have the fences before the publisher has the rejection.
             refuse(

@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Rejections {
     private static final int RING_ROWS = 16_384;
-    private static final int UNFLUSHED_MAX = 1_024;
 
     private static final String UNSTORED = "!unstored/";
     private static final String DROPPED = "!dropped/";
@@ -35,16 +34,11 @@ public final class Rejections {
     /** Not a rejection: a restore has marked some of the shard's sessions with {@link #heldBy}. */
     public static final String PARTLY_HELD = "!held/";
 
-    private final ShardContext shard;
+    private final DeduplicationRows rows;
 
-    /** Changes that may not be readable yet. Flushing instead would split a message's record. */
-    private final Map<PublishSource, TakenNumbers> unflushed = new HashMap<>();
 
-    private boolean invalid;
 
-    Rejections(ShardContext shard) {
-        this.shard = shard;
-    }
+    Rejections(DeduplicationRows rows) { this.rows = rows; }
 
     /** The shard stored nothing of what came that way; see {@link PublishSource}. */
     public static String unstored(@Nullable String via) {
@@ -99,19 +93,7 @@ public final class Rejections {
                 new TakenNumbers(end(sequence), 0).without(sequence.number()));
     }
 
-    /** To be called before a message is placed, while its record may still be closed. */
-    public void prepare() {
-        if (invalid || unflushed.size() > UNFLUSHED_MAX) {
-            shard.journal().flush();
-            unflushed.clear();
-            invalid = false;
-        }
-    }
 
-    /** The newest changes were not stored. */
-    void invalidate() {
-        invalid = !unflushed.isEmpty();
-    }
 
     public boolean contains(PublishSequence sequence, String kind) {
         return !row(source(sequence, kind), sequence).has(sequence.number());
@@ -137,22 +119,13 @@ public final class Rejections {
         TakenNumbers before = row(source, sequence);
         TakenNumbers after =
                 refused ? before.without(sequence.number()) : before.with(sequence.number());
-        unflushed.put(source, after);
-        shard.queues().add(new Received(source.session(), source.via(), after));
+        rows.put(source, after);
     }
 
     private TakenNumbers row(PublishSource source, PublishSequence sequence) {
-        TakenNumbers row = unflushed.get(source);
-        if (row == null) {
-            byte[] value =
-                    shard.store()
-                            .get(
-                                    Spaces.ORIGINS,
-                                    Keys.origin(shard.number(), source.session(), source.via()));
-            row = value == null ? TakenNumbers.NONE : Rows.decodeOrigin(value).taken();
-        }
+        TakenNumbers row = rows.get(source);
         long end = end(sequence);
-        return row.newest() == end ? row : new TakenNumbers(end, 0);
+        return row != null && row.newest() == end ? row : new TakenNumbers(end, 0);
     }
 
     private static long end(PublishSequence sequence) {

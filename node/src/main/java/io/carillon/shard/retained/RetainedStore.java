@@ -1,5 +1,6 @@
 package io.carillon.shard.retained;
 
+import io.carillon.record.PublishSequence;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 
 import io.carillon.loop.Slices;
@@ -92,11 +93,9 @@ public final class RetainedStore {
         }
         PublishOutcome outcome = STORED;
         PublishOutcome diskFull = shard.diskSpace().rejection(shard.number());
-        if (deduplication.isLate(publication)) {
-            shard.metrics().duplicates.increment();
-        } else if (message.payload().length == 0) {
+         if (message.payload().length == 0) {
             // [MQTT-3.3.1-6] [MQTT-3.3.1-7] [MQTT3-3.3.1-11]
-            clear(message.topic(), deduplication.retained(publication));
+            clear(message.topic(), numberOf(publication));
         } else if (diskFull != null) {
             shard.metrics().refused.increment();
             outcome = diskFull;
@@ -104,7 +103,7 @@ public final class RetainedStore {
             shard.metrics().refused.increment();
             outcome = FULL;
         } else {
-            Heard heard = deduplication.retained(publication);
+            Heard heard = numberOf(publication);
             if (prefixFilter != null) {
                 prefixFilter.add(message.topic());
             }
@@ -127,19 +126,13 @@ public final class RetainedStore {
                         });
     }
 
-    /** Lets readers see a numbered message that waits for space; false if it will not be stored. */
+    private Heard numberOf(Publication publication) {
+PublishSequence sequence = publication.sequence();
+return sequence == null ? Heard.NOTHING : new Heard(List.of(deduplication.verdicts().takes(sequence, DeduplicationTable.RETAINED)), shard.now()); }
+
+/** Lets readers see a numbered message that waits for space; false if it will not be stored. */
     public boolean showWhileWaiting(Publication publication) {
-        try {
-            if (deduplication.isKnown(
-                            Objects.requireNonNull(publication.sequence()),
-                            DeduplicationTable.RETAINED)
-                    || deduplication.isLate(publication)
-                    || isFull(publication.message())) {
-                return false;
-            }
-        } catch (StorageException | ShardStopped _) {
-            return false; // the attempt to store it reports the error
-        }
+        if (isFull(publication.message())) { return false; }
         waiting.add(
                 new RetainedRow(publication.message(), publication.qos(), publication.author()));
         return true;

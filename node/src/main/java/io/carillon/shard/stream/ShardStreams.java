@@ -107,7 +107,7 @@ public final class ShardStreams {
         retention.makeRoom(partition, publication.message().bytes());
         PublishSequence sequence = publication.sequence();
         if (sequence != null) {
-            shard.queues().add(deduplication.takes(sequence, partition.via));
+            shard.queues().add(deduplication.verdicts().takes(sequence, partition.via));
         }
         partitions.append(partition, publication);
         if (receipt != null) {

@@ -1,5 +1,6 @@
 package io.carillon.simulation.invariant;
 
+import java.util.Optional;
 import io.carillon.record.EvictedTotals;
 import io.carillon.record.Rows;
 import io.carillon.record.TakenNumbers;
@@ -114,10 +115,11 @@ final class LeaderMemory {
                                     count,
                                     row == null ? 0 : (int) Rows.decodeNumber(row));
                         });
-        boolean cleansUp =
+        boolean invalid = (boolean) Fields.read(leadership, "deduplication.invalid");
+boolean cleansUp =
                 (int) Fields.read(leadership, "deduplication.ticks")
                         >= DeduplicationTable.STEADY_TICKS;
-        Fields.map(leadership, "deduplication.sources")
+        Fields.map(leadership, "deduplication.cache")
                 .forEach(
                         (key, taken) -> {
                             PublishSource source = (PublishSource) key;
@@ -126,13 +128,13 @@ final class LeaderMemory {
                                             Spaces.ORIGINS,
                                             Keys.origin(
                                                     live.number(), source.session(), source.via()));
-                            if (row != null || !cleansUp) { // the cache may outlive an expired row
+                            // The cache may outlive an expired row, and keeps fences that the log refused.
+if ((row != null || !cleansUp) && !invalid && !String.valueOf(source.via()).startsWith("!fence")) {
                                 shard.equal(
                                         "a publisher's sequence number",
                                         taken,
                                         row == null
-                                                ? TakenNumbers.NONE
-                                                : Rows.decodeOrigin(row).taken());
+                                                ? Optional.empty() : Optional.of(Rows.decodeOrigin(row).taken()));
                             }
                         });
     }

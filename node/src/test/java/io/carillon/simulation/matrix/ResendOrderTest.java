@@ -1,5 +1,11 @@
 package io.carillon.simulation.matrix;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import java.util.concurrent.CompletableFuture;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.session.PublishOutcome;
+import io.carillon.shard.api.Publication;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
@@ -23,8 +29,7 @@ class ResendOrderTest {
         LEADER_TRANSFER,
         LEADER_CRASH,
         /** Only after the later messages. */
-        LATE_PUBLISHER_FAILOVER
-    }
+        LATE_PUBLISHER_FAILOVER, LATE_RECONNECT }
 
     private Fixture fixture;
     private ScriptedClient publisher;
@@ -72,7 +77,29 @@ class ResendOrderTest {
                 List.of(0, 1, 2, 5, 6, 7));
     }
 
-    private void run(Cell cell, Event event, List<Integer> expected) {
+    @ParameterizedTest
+@CsvSource({"false, MQTT5_QOS1, PERSISTENT_SESSION, DISK_FULL", "false, MQTT5_QOS2, PROTECTED_SESSION, FULL_BY_COUNT", "true, MQTT5_QOS1, PERSISTENT_SESSION, DISK_FULL"})
+void aRejectionThatWasLostWithTheConnectionIsRepeated(boolean clustered, Entry entry, Receiver receiver, Condition condition) {
+run(new Cell(clustered, entry, receiver, condition), Event.LATE_RECONNECT, List.of(0, 1, 2, 5, 6, 7)); }
+
+@Test void aQueueDropsTheLateCopyOfARetainedMessageAndWhatFollowsIt() {
+fixture = new Fixture(new Cell(true, Entry.MQTT5_QOS1, Receiver.PERSISTENT_SESSION, Condition.DISK_FULL), 1);
+ScriptedClient mirror = fixture.client(fixture.id(Fixture.BACKEND, fixture.shard), fixture.home);
+mirror.subscribe("state");
+fixture.awaitIdle(List.of(mirror));
+assertTrue(publishState(2, true));
+assertFalse(publishState(1, true));
+cause(Event.LEADER_TRANSFER);
+assertFalse(publishState(1, false));
+assertTrue(publishState(2, false)); }
+
+private boolean publishState(long attachment, boolean retain) {
+CompletableFuture<PublishOutcome> outcome = new CompletableFuture<>();
+fixture.nodes.publish(fixture.home, new Publication(fixture.message("state"), QoS.AT_LEAST_ONCE, retain, "device", attachment, null), outcome::complete);
+fixture.await("the message has an outcome", outcome::isDone);
+return outcome.join().isSuccess(); }
+
+private void run(Cell cell, Event event, List<Integer> expected) {
         fixture = new Fixture(cell, 1);
         ClientSource source = new ClientSource(fixture);
         publisher = source.client;
@@ -101,11 +128,12 @@ class ResendOrderTest {
             fixture.nodes.transfer(fixture.homeShard, fixture.subscriberNode);
             fixture.run(1_000);
         }
-        backend.stalled = false;
+        if (event == Event.LATE_RECONNECT) { publisher.goOffline(); backend.stalled = false; fixture.run(1_000); publisher.goOnline(); }
+backend.stalled = false;
         fixture.awaitIdle(List.of(publisher));
         awaitMessages(destination, expected.size());
         destination.received().forEach(each -> assertEquals(expected, each.order()));
-        fixture.bystanders.forEach(each -> assertEquals(ALL, each.received.order()));
+        fixture.bystanders.forEach(each -> assertEquals(cell.isFull() ? ALL : expected, each.received.order()));
         assertEquals(0, fixture.nodes.failures());
     }
 
@@ -124,7 +152,7 @@ class ResendOrderTest {
     private void cause(Event event) {
         int leader = fixture.nodes.leaderOf(fixture.shard);
         switch (event) {
-            case NONE, LATE_PUBLISHER_FAILOVER -> {}
+            case NONE, LATE_PUBLISHER_FAILOVER, LATE_RECONNECT -> {}
             case RECONNECT -> {
                 publisher.goOffline();
                 publisher.goOnline();

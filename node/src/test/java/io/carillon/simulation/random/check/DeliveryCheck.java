@@ -172,7 +172,7 @@ public final class DeliveryCheck {
         boolean unfinalized =
                 message.sentAt < run.resendsOrderedFrom
                         && (resent || !run.timeline.isCalm(message.sentAt, message.acknowledgedAt));
-        boolean unfenced = resent && !run.settings.rejectsByClosing(message.version);
+        boolean unfenced = resent && message.qos == QoS.AT_LEAST_ONCE && message.sentAt < run.retransmissionsOrderedFrom && !run.settings.rejectsByClosing(message.version);
         boolean mayBeRejected =
                 (unfinalized || unfenced)
                         && (run.mayMeetFullQueue(message)
@@ -181,8 +181,7 @@ public final class DeliveryCheck {
         long arrivedAt = inbox.arrivalOf(message);
         return findings.owe(resent ? Obligation.RESEND_ORDER : Obligation.ORDER)
                 .unless(resent && run.mayHaveExpired(message, arrivedAt), Excuse.EXPIRY)
-                .unless(mayBeRejected && unfinalized, Excuse.FEATURE_LEVEL)
-                .unlessKnown(mayBeRejected, Check.KNOWN_UNSEEN_REJECTION);
+                .unless(mayBeRejected, Excuse.FEATURE_LEVEL);
     }
 
     private boolean metShardOutage(Published message) {

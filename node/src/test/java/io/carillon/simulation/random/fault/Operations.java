@@ -153,7 +153,8 @@ final class Operations {
                 .thenRun(
                         () -> {
                             finalized = true;
-                            run.resendsOrderedFrom =
+                            run.retransmissionsOrderedFrom = Math.min(run.retransmissionsOrderedFrom, run.now() + 20_000);
+run.resendsOrderedFrom =
                                     Math.min(run.resendsOrderedFrom, run.now() + 20_000);
                             run.fullGuaranteesFrom =
                                     Math.min(run.fullGuaranteesFrom, run.now() + 20_000);

@@ -14,13 +14,9 @@ public enum Check {
     P9_FAILOVER,
     /** A will does not follow or overwrite what a later connection of its client publishes. */
     P13_WILL_ORDER,
-    /** An MQTT 5.0 resend is overtaken if its rejection was lost with the connection. */
-    KNOWN_UNSEEN_REJECTION(false),
     /** Subscribers and the retained store may order concurrent writes to one topic differently. */
     KNOWN_CONCURRENT_RETAINED(false),
 
-    /** A queue stores the late copy of a QoS 1 message, which the retained store drops. */
-    KNOWN_STALE_COPY(false),
     QOS0_LOSS,
     /** A response or message is late although nothing stands in its way. */
     LATENCY,

@@ -83,6 +83,9 @@ public final class RunContext {
     /** A cluster keeps rejected messages in order from feature level 4 on. */
     public long resendsOrderedFrom;
 
+/** The same for MQTT 5.0 clients that have missed a rejection. */
+public long retransmissionsOrderedFrom;
+
     public RunContext(Plan plan, boolean traced) {
         this.plan = plan;
         world = new World(new SplittableRandom(plan.seed()).nextLong() + plan.schedule());
@@ -91,7 +94,8 @@ public final class RunContext {
         settings = new Settings(plan);
         trace = new Trace(world, traced);
         fullGuaranteesFrom = plan.featureLevel() >= 3 ? 0 : NEVER;
-        resendsOrderedFrom = plan.featureLevel() >= 4 || plan.nodes() == 1 ? 0 : NEVER;
+        retransmissionsOrderedFrom = plan.featureLevel() >= 5 || plan.nodes() == 1 ? 0 : NEVER;
+resendsOrderedFrom = plan.featureLevel() >= 4 || plan.nodes() == 1 ? 0 : NEVER;
         if (traced) {
             world.onLog(trace::add);
         }

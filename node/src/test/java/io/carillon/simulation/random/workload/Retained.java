@@ -250,15 +250,7 @@ public final class Retained implements Workload {
                                     && last.stream()
                                             .anyMatch(each -> leaves(each, stored.getFirst())),
                             Check.KNOWN_CONCURRENT_RETAINED)
-                    .unlessKnown(
-                            mirror.options.isPersistent()
-                                    && all.stream()
-                                            .anyMatch(
-                                                    each ->
-                                                            !last.contains(each)
-                                                                    && leaves(each, value)
-                                                                    && mayHaveLateCopy(each)),
-                            Check.KNOWN_STALE_COPY)
+                    
                     .require(
                             value.equals(stored.getFirst()),
                             mirror,
@@ -275,13 +267,6 @@ public final class Retained implements Workload {
         return value.map(write::equals).orElse(write.payloadBytes == 0);
     }
 
-    /** Its first transmission may have waited in a node that its publisher had left. */
-    private boolean mayHaveLateCopy(Published write) {
-        return write.qos == QoS.AT_LEAST_ONCE
-                && write.transmissions > 1
-                && run.plan.nodes() > 1
-                && !run.health.failover().isCalm(write.sentAt, write.acknowledgedAt);
-    }
 
     @Override
     public void cleanUp() {
