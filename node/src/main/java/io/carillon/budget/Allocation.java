@@ -59,7 +59,7 @@ final class Allocation {
             case QUEUE -> droppable.add(debt);
             case STREAM -> streams.merge(debt.id(), debt.bytes(), Long::sum);
             case RESERVED_STREAM -> reservedUsedBytes += debt.bytes();
-            case PROTECTED_QUEUE, UNSPECIFIED -> {
+            case PROTECTED_QUEUE -> {
                 protectedBytes += debt.bytes();
                 protectedGrowth += debt.growthPerSecond();
             }

@@ -5,40 +5,32 @@ import io.carillon.bytes.FieldReader;
 import io.carillon.bytes.FieldWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a node sends to the others: its disk, and the borrowers of the shards that it leads. The
  * fields that an earlier release lacks follow at the end, where it ignores them.
- *
- * @param volume null from 0.2.0, whose budget shrinks when other files take space
  */
-public record BudgetReport(@Nullable Volume volume, List<ShardUsage> shards) {
-    /** In place of a queue's time, so that 0.2.0 ranks it last. */
-    private static final long LAST = Long.MAX_VALUE;
+public record BudgetReport(Volume volume, List<ShardUsage> shards) {
 
     private static final List<Kind> KINDS = List.of(Kind.values());
 
     public byte[] encode() {
-        Volume disk = Objects.requireNonNull(volume);
+
         FieldWriter out =
                 new FieldWriter(64)
-                        .putNumber(disk.budgetBytes())
-                        .putNumber(disk.storeBytes())
-                        .putNumber(0) // a shortage, for which 0.2.0 would delete messages
+                        .putNumber(volume.budgetBytes())
+                        .putNumber(volume.storeBytes())
+                        .putNumber(0) // unused
                         .putNumber(shards.size());
         for (ShardUsage usage : shards) {
             out.putNumber(usage.shard())
                     .putNumber(usage.peakBytes())
                     .putNumber(usage.debts().size());
             for (Debt debt : usage.debts()) {
-                out.putLong(debt.kind() == Kind.QUEUE ? debt.id() : LAST)
-                        .putNumber(debt.bytes())
-                        .putLong(debt.growthPerSecond());
+                out.putLong(debt.id()).putNumber(debt.bytes()).putLong(debt.growthPerSecond());
             }
         }
-        out.putNumber(disk.ceilingBytes()).putFlag(disk.configured());
+        out.putNumber(volume.ceilingBytes()).putFlag(volume.configured());
         for (ShardUsage usage : shards) {
             out.putNumber(usage.sharesBytes()).putNumber(usage.reservedBytes());
             for (Debt debt : usage.debts()) {
@@ -48,7 +40,9 @@ public record BudgetReport(@Nullable Volume volume, List<ShardUsage> shards) {
                         .putNumber(debt.storedBytes());
             }
         }
-        return out.putFlag(disk.allowance().capped()).putNumber(disk.allowance().bytes()).toBytes();
+        return out.putFlag(volume.allowance().capped())
+                .putNumber(volume.allowance().bytes())
+                .toBytes();
     }
 
     /**
@@ -66,9 +60,7 @@ public record BudgetReport(@Nullable Volume volume, List<ShardUsage> shards) {
         for (int left = in.getCount(); left > 0; left--) {
             shards.add(new ShardUsage(in.getInt(0, Short.MAX_VALUE), size(in), 0, 0, debts(in)));
         }
-        if (in.atEnd()) {
-            return new BudgetReport(null, shards);
-        }
+
         long ceilingBytes = size(in);
         boolean configured = in.getFlag();
         shards.replaceAll(usage -> completed(usage, in));
@@ -82,13 +74,7 @@ public record BudgetReport(@Nullable Volume volume, List<ShardUsage> shards) {
         List<Debt> debts = new ArrayList<>();
         for (int left = in.getCount(); left > 0; left--) {
             long id = in.getLong();
-            debts.add(
-                    new Debt(
-                            id == LAST ? Kind.UNSPECIFIED : Kind.QUEUE,
-                            id,
-                            1,
-                            size(in),
-                            in.getLong()));
+            debts.add(new Debt(Kind.QUEUE, id, 1, size(in), in.getLong()));
         }
         return debts;
     }

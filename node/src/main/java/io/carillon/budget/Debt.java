@@ -3,7 +3,7 @@ package io.carillon.budget;
 /**
  * What one stream, or some queues of about equal size, use of the budget in one shard.
  *
- * @param id a stream's key; for queues the time since they wait, by which 0.2.0 ranks them
+ * @param id a stream's key; for queues the time since they wait
  * @param count the number of queues, or 1
  * @param storedBytes what its bytes take on disk, after compression and sharing
  */
@@ -14,9 +14,7 @@ public record Debt(
         QUEUE,
         PROTECTED_QUEUE,
         STREAM,
-        RESERVED_STREAM,
-        /** Protected queues or streams, which 0.2.0 reports alike. */
-        UNSPECIFIED
+        RESERVED_STREAM
     }
 
     public Debt(Kind kind, long id, int count, long bytes, long growthPerSecond) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
@@ -63,11 +62,7 @@ public final class DiskBudget {
             volumes.add(allocation(own, all, replicas.or(shard -> shard == usage.shard())));
             for (Node node : others) {
                 if (node.replicas().test(usage.shard())) {
-                    volumes.add(
-                            allocation(
-                                    Objects.requireNonNullElse(node.report().volume(), own),
-                                    all,
-                                    node.replicas()));
+                    volumes.add(allocation(node.report().volume(), all, node.replicas()));
                 }
             }
         }

@@ -1,6 +1,5 @@
 package io.carillon.budget;
 
-import io.carillon.budget.Debt.Kind;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
@@ -43,12 +42,7 @@ public final class ShardBudget {
             return Outlook.SAFE;
         }
         long total = DiskBudget.bytes(cluster, debt -> debt.isOfStream(key));
-        Outlook known = decide(volume -> volume.ofStream(key, total));
-        // These may belong to the stream, and their leaders cut them back themselves.
-        long unspecified = DiskBudget.bytes(cluster, debt -> debt.kind() == Kind.UNSPECIFIED);
-        return known.isExceeded()
-                ? new Outlook(total + unspecified, known.limitBytes() + unspecified, 0)
-                : known;
+        return decide(volume -> volume.ofStream(key, total));
     }
 
     private Outlook decide(Function<Allocation, Outlook> outlook) {

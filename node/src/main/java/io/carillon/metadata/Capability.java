@@ -89,8 +89,8 @@ public enum Capability {
     STORED_ROSTER(FeatureLevel.V5),
     /** Suspended wills have rows, which older releases would publish. Stalled ones are relayed. */
     ORDERED_WILLS(FeatureLevel.V5),
-/** A publication carries its packet identifier, by which a shard repeats a lost rejection. */
-TRANSMISSIONS(FeatureLevel.V5),
+    /** A publication carries its packet identifier, by which a shard repeats a lost rejection. */
+    TRANSMISSIONS(FeatureLevel.V5),
     /** Older releases cannot read a stored {@code $pbkdf2-} hash. */
     PHC_PBKDF2_HASHES(FeatureLevel.V5),
     /** What sinks and work queues read from a stream is queued with its offset. */

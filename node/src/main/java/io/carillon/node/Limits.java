@@ -188,7 +188,9 @@ final class Limits {
                         (int) nodes,
                         Math.max(
                                 config.get(MqttKeys.SESSIONS_MAX_BYTES),
-                                config.memory().heapBytes() / 2), config.get(MqttKeys.SESSION_EXPIRY_MAX)), ShardFeatures.NONE,
+                                config.memory().heapBytes() / 2),
+                        config.get(MqttKeys.SESSION_EXPIRY_MAX)),
+                ShardFeatures.NONE,
                 heapBytes / STREAM_PAGES_PART);
     }
 

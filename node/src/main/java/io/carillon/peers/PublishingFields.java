@@ -1,6 +1,5 @@
 package io.carillon.peers;
 
-import io.carillon.session.Transmission;
 import io.carillon.bytes.FieldReader;
 import io.carillon.bytes.FieldWriter;
 import io.carillon.cluster.ShardId;
@@ -13,6 +12,7 @@ import io.carillon.record.MessageFields;
 import io.carillon.record.Principal;
 import io.carillon.record.PublishSequence;
 import io.carillon.session.PublishAttempt;
+import io.carillon.session.Transmission;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.ShardMessage.Purpose;
 import io.carillon.stream.partition.PartitionId;
@@ -34,9 +34,9 @@ final class PublishingFields {
     private static final int ADDRESSED = 8;
 
     /** A packet identifier and its DUP flag follow the addresses. From feature level 5 on. */
-private static final int TRANSMISSION = 16;
+    private static final int TRANSMISSION = 16;
 
-private static final int RETAIN = 4;
+    private static final int RETAIN = 4;
     private static final int ORIGIN = 16;
     private static final int PRINCIPAL = 32;
     private static final int SAME_PUBLISHER = 64;
@@ -71,7 +71,7 @@ private static final int RETAIN = 4;
         PublishAttempt attempt = publication.attempt();
         List<PartitionAddress> addresses = publication.addresses();
         Transmission packet = publication.transmission();
-boolean timed = arrival != 0 || packet != null || attempt != null || !addresses.isEmpty();
+        boolean timed = arrival != 0 || packet != null || attempt != null || !addresses.isEmpty();
         boolean samePublisher =
                 before != null && isSamePublisher(publication, before.publication());
         out.putNumber(publishing.receipt() - (before == null ? 0 : before.receipt()))
@@ -85,7 +85,8 @@ boolean timed = arrival != 0 || packet != null || attempt != null || !addresses.
         if (timed) {
             out.putByte(
                             publication.qos().level()
-                                    | (attempt == null ? 0 : ATTEMPT) | (packet == null ? 0 : TRANSMISSION)
+                                    | (attempt == null ? 0 : ATTEMPT)
+                                    | (packet == null ? 0 : TRANSMISSION)
                                     | (addresses.isEmpty() ? 0 : ADDRESSED))
                     .putNumber(Integer.toUnsignedLong(arrival));
         }
@@ -115,8 +116,10 @@ boolean timed = arrival != 0 || packet != null || attempt != null || !addresses.
                                     .putByte(each.index())
                                     .putByte(each.count()));
         }
-        if (packet != null) { out.putNumber(packet.packetId()).putFlag(packet.dup()); }
-List<Part> parts = publishing.parts();
+        if (packet != null) {
+            out.putNumber(packet.packetId()).putFlag(packet.dup());
+        }
+        List<Part> parts = publishing.parts();
         out.putNumber(parts.size());
         if (!parts.isEmpty()) {
             out.putNumber(publishing.sender() - (before == null ? 0 : sentSender(before)));
@@ -157,8 +160,11 @@ List<Part> parts = publishing.parts();
                         : new PublishAttempt(in.getNumber() ^ attachment, in.getNumber());
         List<PartitionAddress> addresses =
                 (extended & ADDRESSED) == 0 ? List.of() : getAddresses(in);
-        Transmission packet = (extended & TRANSMISSION) == 0 ? null : new Transmission(in.getInt(1, 65_535), in.getFlag());
-Part[] parts = new Part[in.getCount()];
+        Transmission packet =
+                (extended & TRANSMISSION) == 0
+                        ? null
+                        : new Transmission(in.getInt(1, 65_535), in.getFlag());
+        Part[] parts = new Part[in.getCount()];
         long sender =
                 parts.length == 0 ? 0 : in.getNumber() + (before == null ? 0 : sentSender(before));
         for (int i = 0; i < parts.length; i++) {
@@ -175,7 +181,9 @@ Part[] parts = new Part[in.getCount()];
                         sequence,
                         principal,
                         source(flags),
-                        attempt, addresses, packet);
+                        attempt,
+                        addresses,
+                        packet);
         return new Publishing(receipt, sender, publication, List.of(parts));
     }
 

@@ -73,26 +73,34 @@ public final class Inbound {
     }
 
     private enum State {
-/** Loaded from its row, so it may or may not have been routed. */
-RESTORED,
-/** Its PUBREC waits for the outcome, or for earlier ones. */
-ROUTING,
-/** The same for an earlier connection: it gets no PUBREC until it is retransmitted. */
-ORPHANED,
-/** No PUBREC is due. */
-IDLE }
+        /** Loaded from its row, so it may or may not have been routed. */
+        RESTORED,
+        /** Its PUBREC waits for the outcome, or for earlier ones. */
+        ROUTING,
+        /** The same for an earlier connection: it gets no PUBREC until it is retransmitted. */
+        ORPHANED,
+        /** No PUBREC is due. */
+        IDLE
+    }
 
-/** Where an exchange was last seen. The client may have forgotten one that it has not sent since. */
-private enum Origin { CLIENT, EVICTION, BACKUP }
+    /**
+     * Where an exchange was last seen. The client may have forgotten one that it has not sent
+     * since.
+     */
+    private enum Origin {
+        CLIENT,
+        EVICTION,
+        BACKUP
+    }
 
-/** One exchange, from PUBLISH to PUBREL. */
+    /** One exchange, from PUBLISH to PUBREL. */
     public static final class Exchange {
         private final int packetId;
         private final PublishSequence sequence;
         private final List<SelectedMember> picks;
         private @Nullable PublishOutcome outcome;
         private State state = State.IDLE;
-private Origin origin = Origin.CLIENT;
+        private Origin origin = Origin.CLIENT;
         private boolean retry;
         private @Nullable PublishAttempt attempt;
         private long receivedMillis;
@@ -106,9 +114,11 @@ private Origin origin = Origin.CLIENT;
             this.picks = picks;
         }
 
-        private boolean isUnanswered() { return state == State.ROUTING || state == State.ORPHANED; }
+        private boolean isUnanswered() {
+            return state == State.ROUTING || state == State.ORPHANED;
+        }
 
-/** True if the message was refused before, so only some receivers lack it. */
+        /** True if the message was refused before, so only some receivers lack it. */
         public boolean isRetry() {
             return retry;
         }
@@ -202,7 +212,9 @@ private Origin origin = Origin.CLIENT;
      */
     public void closeIfForgotten(Publish packet, Effects effects) {
         Exchange known = packet.dup() ? null : exchanges.get(packet.packetId());
-        if (known != null && (known.origin == Origin.BACKUP || (known.origin == Origin.EVICTION && pastRestored))) {
+        if (known != null
+                && (known.origin == Origin.BACKUP
+                        || (known.origin == Origin.EVICTION && pastRestored))) {
             cameAgain(known);
             close(known.packetId);
             effects.append(new InboundCompleted(session, known.packetId));
@@ -416,7 +428,8 @@ private Origin origin = Origin.CLIENT;
                 return;
             }
             unanswered.remove();
-            boolean orphaned = first.state == State.ORPHANED; first.state = State.IDLE;
+            boolean orphaned = first.state == State.ORPHANED;
+            first.state = State.IDLE;
             if (!answer.isSuccess() && first.equals(exchanges.get(first.packetId))) {
                 fail(first, answer, effects);
             }

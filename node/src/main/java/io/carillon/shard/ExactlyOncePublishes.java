@@ -135,7 +135,8 @@ final class ExactlyOncePublishes {
         }
         SharedSelection selection =
                 isNew && !exchange.isRetry() ? chosen : SharedSelection.again(exchange.picks());
-        Publication numbered = new Publication(
+        Publication numbered =
+                new Publication(
                         packet.message(),
                         packet.qos(),
                         packet.retain(),
@@ -147,8 +148,11 @@ final class ExactlyOncePublishes {
                                 : null,
                         Publication.Source.PUBLISHER,
                         exchange.attempt());
-// In a cluster, the numbers show whether a rejected message was overtaken.
-Publication publication = exchange.attempt() == null && !shard.settings().isClustered() ? numbered.sentAs(packet) : numbered;
+        // In a cluster, the numbers show whether a rejected message was overtaken.
+        Publication publication =
+                exchange.attempt() == null && !shard.settings().isClustered()
+                        ? numbered.sentAs(packet)
+                        : numbered;
         // A leadership transfer may be abandoned, and the exchange must keep its number then.
         Receipt receipt =
                 shard.receipt(

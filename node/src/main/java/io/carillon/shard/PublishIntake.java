@@ -1,9 +1,5 @@
 package io.carillon.shard;
 
-import io.carillon.shard.queue.Destination.Kind;
-import io.carillon.shard.queue.Destination;
-import io.carillon.shard.queue.Verdicts.Verdict;
-import io.carillon.shard.queue.Verdicts;
 import static io.carillon.session.PublishOutcome.NoSubscribers.NO_SUBSCRIBERS;
 import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
@@ -28,18 +24,20 @@ import io.carillon.shard.handover.HoldingQueues;
 import io.carillon.shard.outbox.DelayedMessages;
 import io.carillon.shard.queue.DeduplicationTable;
 import io.carillon.shard.queue.DeferredPublications;
-
+import io.carillon.shard.queue.Destination;
+import io.carillon.shard.queue.Destination.Kind;
 import io.carillon.shard.queue.QueueWriter;
 import io.carillon.shard.queue.Rejections;
 import io.carillon.shard.queue.SequenceCheck;
 import io.carillon.shard.queue.StalePublishFilter;
+import io.carillon.shard.queue.Verdicts;
+import io.carillon.shard.queue.Verdicts.Verdict;
 import io.carillon.shard.retained.RetainedStore;
 import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ReadAccess;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.ShardStopped;
 import io.carillon.shard.stream.ShardStreams;
-import io.carillon.storage.StorageException;
 import io.carillon.stream.partition.PartitionId;
 import io.carillon.topic.Target;
 import io.carillon.topic.Targets;
@@ -60,10 +58,10 @@ final class PublishIntake {
     private static final PublishOutcome REJECTED_BEFORE =
             Reason.OVERLOADED.because("a queue or store was full when this message was first sent");
 
-    private static final String OVERTAKEN = "this message was rejected on an earlier connection, and later ones are stored";
-private static final String FENCED =
+    private static final String OVERTAKEN =
+            "this message was rejected on an earlier connection, and later ones are stored";
+    private static final String FENCED =
             "an earlier message from this client was rejected; resend them in order";
-
 
     private final ShardContext shard;
     private final DeduplicationTable deduplication;
@@ -88,7 +86,8 @@ private static final String FENCED =
             ShardStreams streams) {
         this.shard = shard;
         this.deduplication = deduplication;
-        this.verdicts = deduplication.verdicts(); this.rejections = verdicts.rejections();
+        this.verdicts = deduplication.verdicts();
+        this.rejections = verdicts.rejections();
         this.queues = queues;
         this.retained = retained;
         this.delayed = delayed;
@@ -168,25 +167,36 @@ private static final String FENCED =
         };
     }
 
-/** A returned message is stored even on a nearly full disk, because it has no other copy. */
-private void admit(Arrival arrival) {
-Publication publication = arrival.publication;
-deferred.run(); // once there is room, an unnumbered message must not overtake a will
-boolean blocked = publication.sequence() != null && publication.source() != Source.RETURNED && deferred.isBlocked();
-shard.journal().attempt(() -> admit(arrival, blocked), arrival::failed); }
+    /** A returned message is stored even on a nearly full disk, because it has no other copy. */
+    private void admit(Arrival arrival) {
+        Publication publication = arrival.publication;
+        deferred.run(); // once there is room, an unnumbered message must not overtake a will
+        boolean blocked =
+                publication.sequence() != null
+                        && publication.source() != Source.RETURNED
+                        && deferred.isBlocked();
+        shard.journal().attempt(() -> admit(arrival, blocked), arrival::failed);
+    }
 
-private void admit(Arrival arrival, boolean blocked) {
-Publication publication = arrival.publication;
-if (publication.sequence() != null && verdicts.isBehindOverflow(publication)) { store(arrival, true); }
-else if (blocked && failsOnFullDisk(publication)) { store(arrival, !deferred.isEmpty()); }
-else if (blocked && deferred.hasRoomFor(publication)) { defer(arrival); }
-else { store(arrival, blocked); } }
+    private void admit(Arrival arrival, boolean blocked) {
+        Publication publication = arrival.publication;
+        if (publication.sequence() != null && verdicts.isBehindOverflow(publication)) {
+            store(arrival, true);
+        } else if (blocked && failsOnFullDisk(publication)) {
+            store(arrival, !deferred.isEmpty());
+        } else if (blocked && deferred.hasRoomFor(publication)) {
+            defer(arrival);
+        } else {
+            store(arrival, blocked);
+        }
+    }
 
     private void defer(Arrival arrival) {
         Publication publication = arrival.publication;
         boolean shown =
                 arrival.purpose instanceof Purpose.Retaining
-                        && judge(arrival).allowsStoring() && retained.showWhileWaiting(publication);
+                        && judge(arrival).allowsStoring()
+                        && retained.showWhileWaiting(publication);
         deferred.add(
                 publication,
                 () -> {
@@ -209,57 +219,84 @@ else { store(arrival, blocked); } }
                 && shard.settings().features().allows(Capability.PUBLISH_ATTEMPTS);
     }
 
+    private Verdict judge(Arrival arrival) {
+        deduplication.prepare();
+        return verdicts.judge(arrival.publication, arrival.destination);
+    }
 
-private Verdict judge(Arrival arrival) { deduplication.prepare(); return verdicts.judge(arrival.publication, arrival.destination); }
+    private void store(Arrival arrival, boolean blocked) {
+        if (QueueWriter.areOfFormerLeadership(arrival.targets)) {
+            arrival.respond(NOT_LEADER);
+            return;
+        }
+        Publication publication = arrival.publication;
+        Verdict verdict = judge(arrival);
+        arrival.isNew = verdict != Verdict.DUPLICATE;
+        if (blocked && arrival.isNew && verdict != Verdict.REJECTED_BEFORE) {
+            arrival.overflowed = publication.transmission() == null;
+            queues.refuse(publication, arrival.targets, arrival);
+            return;
+        }
+        switch (verdict) {
+            case STORE, RETRY -> {
+                write(
+                        arrival,
+                        publication.sequence() == null && arrival.receipt == null ? null : arrival);
+                if (!arrival.rejected && !arrival.sentBack) {
+                    verdicts.stored(publication, arrival.destination, verdict);
+                }
+            }
+            case DUPLICATE -> repeat(arrival);
+            case REJECTED_BEFORE -> arrival.done(rejectedBefore(arrival));
+            case FENCED -> {
+                shard.metrics().refused.increment();
+                // Behind a full member, a QoS 2 message keeps its number at every feature level.
+                Reason reason =
+                        arrival.purpose instanceof Purpose.Member
+                                ? Reason.SINK_FULL
+                                : Reason.OVERLOADED;
+                arrival.done(reason.because(publication.attempt() == null ? OVERTAKEN : FENCED));
+            }
+            case SUPERSEDED -> {
+                shard.metrics().duplicates.increment();
+                if (arrival.purpose instanceof Purpose.Retaining) {
+                    queues.respond(arrival, STORED);
+                } else {
+                    verdicts.superseded(publication);
+                    arrival.done(StalePublishFilter.SUPERSEDED);
+                }
+            }
+        }
+    }
 
-private void store(Arrival arrival, boolean blocked) {
-if (QueueWriter.areOfFormerLeadership(arrival.targets)) { arrival.respond(NOT_LEADER); return; }
-Publication publication = arrival.publication;
-Verdict verdict = judge(arrival);
-arrival.isNew = verdict != Verdict.DUPLICATE;
-if (blocked && arrival.isNew && verdict != Verdict.REJECTED_BEFORE) {
-arrival.overflowed = publication.transmission() == null;
-queues.refuse(publication, arrival.targets, arrival); return; }
-switch (verdict) {
-case STORE, RETRY -> {
-write(arrival, publication.sequence() == null && arrival.receipt == null ? null : arrival);
-if (!arrival.rejected && !arrival.sentBack) { verdicts.stored(publication, arrival.destination, verdict); } }
-case DUPLICATE -> repeat(arrival);
-case REJECTED_BEFORE -> arrival.done(rejectedBefore(arrival));
-case FENCED -> {
-shard.metrics().refused.increment();
-// Behind a full member, a QoS 2 message keeps its number at every feature level.
-Reason reason = arrival.purpose instanceof Purpose.Member ? Reason.SINK_FULL : Reason.OVERLOADED;
-arrival.done(reason.because(publication.attempt() == null ? OVERTAKEN : FENCED)); }
-case SUPERSEDED -> {
-shard.metrics().duplicates.increment();
-if (arrival.purpose instanceof Purpose.Retaining) { queues.respond(arrival, STORED); }
-else { verdicts.superseded(publication); arrival.done(StalePublishFilter.SUPERSEDED); } } } }
-
-private void repeat(Arrival arrival) {
-Publication publication = arrival.publication;
-PublishSequence sequence = Objects.requireNonNull(publication.sequence());
-if (publication.source().isBroker() && shard.journal().takesMore()) {
-// Its retries can outlast the row.
-shard.queues().add(verdicts.takes(sequence, arrival.destination.via()));
-shard.journal().seal(); }
-queues.repeat(publication, sequence, arrival.destination.via(), arrival.targets, arrival.receipt); }
-
+    private void repeat(Arrival arrival) {
+        Publication publication = arrival.publication;
+        PublishSequence sequence = Objects.requireNonNull(publication.sequence());
+        if (publication.source().isBroker() && shard.journal().takesMore()) {
+            // Its retries can outlast the row.
+            shard.queues().add(verdicts.takes(sequence, arrival.destination.via()));
+            shard.journal().seal();
+        }
+        queues.repeat(
+                publication, sequence, arrival.destination.via(), arrival.targets, arrival.receipt);
+    }
 
     private PublishOutcome rejectedBefore(Arrival arrival) {
-PublishSequence sequence = Objects.requireNonNull(arrival.publication.sequence());
-String via = arrival.destination.via();
-if (!arrival.publication.keepsItsNumber() && rejections.contains(sequence, Rejections.dropped(via))) { return RetainedStore.FULL; }
+        PublishSequence sequence = Objects.requireNonNull(arrival.publication.sequence());
+        String via = arrival.destination.via();
+        if (!arrival.publication.keepsItsNumber()
+                && rejections.contains(sequence, Rejections.dropped(via))) {
+            return RetainedStore.FULL;
+        }
         return via != null && rejections.contains(sequence, Rejections.memberFull(via))
                 ? Reason.SINK_FULL.because(
                         DropRecord.shortened(via) + ": the queue of a member was full")
                 : REJECTED_BEFORE;
     }
 
-
     private void write(Arrival arrival, @Nullable Receipt receipt) {
         Publication publication = arrival.publication;
-        
+
         switch (arrival.purpose) {
             case Purpose.Matching _ -> queues.enqueue(publication, arrival.targets, receipt);
             case Purpose.Retaining _ -> retained.retain(publication, receipt);
@@ -334,7 +371,7 @@ if (!arrival.publication.keepsItsNumber() && rejections.contains(sequence, Rejec
         final Publication publication;
         final Purpose purpose;
         final Destination destination;
-final Targets targets;
+        final Targets targets;
         final @Nullable Receipt receipt;
         boolean isNew;
         boolean overflowed;
@@ -353,28 +390,51 @@ final Targets targets;
             this.publication = publication;
             this.purpose = purpose;
             this.targets = targets;
-            this.receipt = receipt; this.destination = destination();
+            this.receipt = receipt;
+            this.destination = destination();
         }
 
+        private Destination destination() {
+            return switch (purpose) {
+                case Purpose.Matching _ -> Destination.SUBSCRIBERS;
+                case Purpose.Delaying _ -> Destination.DELAYED;
+                case Purpose.Retaining _ -> Destination.RETAINED;
+                case Purpose.Appending(PartitionId partition) ->
+                        Destination.of(Kind.ORDERED, streams.via(partition));
+                // Returned messages overtake those that wait for room.
+                case Purpose.Member(String group, long _) ->
+                        Destination.of(
+                                Kind.GROUP,
+                                publication.source() == Source.RETURNED
+                                        ? "!returned/" + group
+                                        : group);
+            };
+        }
 
-private Destination destination() { return switch (purpose) {
-case Purpose.Matching _ -> Destination.SUBSCRIBERS;
-case Purpose.Delaying _ -> Destination.DELAYED;
-case Purpose.Retaining _ -> Destination.RETAINED;
-case Purpose.Appending(PartitionId partition) -> Destination.of(Kind.ORDERED, streams.via(partition));
-// Returned messages overtake those that wait for room.
-case Purpose.Member(String group, long _) -> Destination.of(Kind.GROUP, publication.source() == Source.RETURNED ? "!returned/" + group : group); }; }
-
-void failed(RuntimeException e) {
-if (!(e instanceof ShardStopped)) { LOG.error("shard {} failed to store a message", shard.number(), e); }
-deduplication.forget(); done(shard.journal().failure()); }
+        void failed(RuntimeException e) {
+            if (!(e instanceof ShardStopped)) {
+                LOG.error("shard {} failed to store a message", shard.number(), e);
+            }
+            deduplication.forget();
+            done(shard.journal().failure());
+        }
 
         @Override
         public void done(PublishOutcome outcome) {
             rejected = isUnstored(outcome);
             sentBack = outcome == NOT_LEADER;
-            if (!rejected) { respond(outcome); return; }
-shard.journal().attempt(() -> record(outcome), e -> { LOG.error("shard {} failed to record a rejection", shard.number(), e); respondUnrecorded(); });
+            if (!rejected) {
+                respond(outcome);
+                return;
+            }
+            shard.journal()
+                    .attempt(
+                            () -> record(outcome),
+                            e -> {
+                                LOG.error(
+                                        "shard {} failed to record a rejection", shard.number(), e);
+                                respondUnrecorded();
+                            });
         }
 
         /** A full queue records its own rejection, together with the other receivers' entries. */
@@ -385,17 +445,30 @@ shard.journal().attempt(() -> record(outcome), e -> { LOG.error("shard {} failed
                     : outcome instanceof Dropped && purpose instanceof Purpose.Retaining;
         }
 
-
-private void record(PublishOutcome outcome) {
-if (outcome.needsRetry()) { verdicts.fence(publication, overflowed ? Destination.BACKLOG : destination); }
-PublishSequence sequence = publication.sequence();
-if (sequence == null) { respond(outcome); return; }
-if (!isNew || !shard.journal().isOpen()) { respondUnrecorded(); return; }
-verdicts.rejected(publication, destination);
-if (purpose instanceof Purpose.Member(String group, long _) && outcome instanceof Rejected(Reason reason, _) && reason == Reason.SINK_FULL) {
-rejections.set(sequence, Rejections.memberFull(group), true); }
-if (outcome instanceof Dropped && !publication.keepsItsNumber()) { rejections.set(sequence, Rejections.dropped(destination.via()), true); }
-shard.journal().whenDurable(() -> respond(outcome), this::respondUnrecorded); }
+        private void record(PublishOutcome outcome) {
+            if (outcome.needsRetry()) {
+                verdicts.fence(publication, overflowed ? Destination.BACKLOG : destination);
+            }
+            PublishSequence sequence = publication.sequence();
+            if (sequence == null) {
+                respond(outcome);
+                return;
+            }
+            if (!isNew || !shard.journal().isOpen()) {
+                respondUnrecorded();
+                return;
+            }
+            verdicts.rejected(publication, destination);
+            if (purpose instanceof Purpose.Member(String group, long _)
+                    && outcome instanceof Rejected(Reason reason, _)
+                    && reason == Reason.SINK_FULL) {
+                rejections.set(sequence, Rejections.memberFull(group), true);
+            }
+            if (outcome instanceof Dropped && !publication.keepsItsNumber()) {
+                rejections.set(sequence, Rejections.dropped(destination.via()), true);
+            }
+            shard.journal().whenDurable(() -> respond(outcome), this::respondUnrecorded);
+        }
 
         /** In a cluster the sender repeats it, and all behind it, until a leader can decide. */
         private void respondUnrecorded() {

@@ -1,11 +1,9 @@
 package io.carillon.budget;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.carillon.budget.Debt.Kind;
-import io.carillon.bytes.FieldWriter;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -130,30 +128,6 @@ class ClusterBudgetTest {
                         .ofProtectedQueues()
                         .limitBytes());
         assertEquals(600, budget.reservedBytes());
-    }
-
-    @Test
-    void reportsBeginInTheFormatOfLevel3WhoseVolumesAreIgnored() {
-        byte[] old =
-                new FieldWriter(64)
-                        .putNumber(50)
-                        .putNumber(1 << 20)
-                        .putNumber(0)
-                        .putNumber(1)
-                        .putNumber(1)
-                        .putNumber(80)
-                        .putNumber(1)
-                        .putLong(Long.MAX_VALUE)
-                        .putNumber(80)
-                        .putLong(10)
-                        .toBytes();
-        assertArrayEquals(
-                old,
-                Arrays.copyOf(
-                        node(auto(50), usage(1, debt(Kind.STREAM, 80))).report().encode(),
-                        old.length));
-        DiskBudget.Node node = new DiskBudget.Node(BudgetReport.decode(old), _ -> true);
-        assertEquals(920, queueLimit(node, node));
     }
 
     @Test

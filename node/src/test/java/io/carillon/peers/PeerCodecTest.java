@@ -164,7 +164,15 @@ final class PeerCodecTest {
                 new SessionMessage.Command(3, new SessionCommand.Window(1_024)),
                 new SessionMessage.Command(
                         3, new SessionCommand.Renew(new Principal("ann", Set.of("pumps")), true)),
-                new SessionMessage.Paused(1), new PeerMessage.Publishing(1, 0, new Publication(MESSAGE, QoS.AT_LEAST_ONCE, false, "p", 9, null).sentAs(new Publish(MESSAGE, QoS.AT_LEAST_ONCE, false, true, 65_535)), List.of()),
+                new SessionMessage.Paused(1),
+                new PeerMessage.Publishing(
+                        1,
+                        0,
+                        new Publication(MESSAGE, QoS.AT_LEAST_ONCE, false, "p", 9, null)
+                                .sentAs(
+                                        new Publish(
+                                                MESSAGE, QoS.AT_LEAST_ONCE, false, true, 65_535)),
+                        List.of()),
                 new SessionMessage.Probe(1),
                 new SessionMessage.PacketLimit(1, 500),
                 new SessionMessage.Probed(1, new Liveness.Gone()),

@@ -1,6 +1,5 @@
 package io.carillon.shard;
 
-import io.carillon.shard.api.SessionLimits;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +10,7 @@ import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.session.QueueLimits;
 import io.carillon.session.SessionCommand.Detach;
+import io.carillon.shard.api.SessionLimits;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.queue.DeduplicationTable;
 import io.carillon.shard.store.Spaces;
@@ -170,18 +170,34 @@ class ExactlyOncePublisherTest {
         assertEquals(all.size(), node.rows(Spaces.ORIGINS).size());
     }
 
-    @Test void deduplicationLastsAsLongAsASessionCan() {
-long month = Duration.ofDays(30).toMillis();
-node = TestNode.start(2, SessionQuotaTest.with(new SessionLimits(Long.MAX_VALUE, 0, 65_535, false, () -> 100, 1, Long.MAX_VALUE, month)));
-receivers("a");
-TestClient.durable(node, "p").send(publish(1, "x", false));
-node.run();
-node.clock.advanceMillis(month); passSteadily();
-assertFalse(node.rows(Spaces.ORIGINS).isEmpty());
-node.clock.advanceMillis(Duration.ofDays(2).toMillis()); passSteadily();
-assertEquals(List.of(), node.rows(Spaces.ORIGINS)); }
+    @Test
+    void deduplicationLastsAsLongAsASessionCan() {
+        long month = Duration.ofDays(30).toMillis();
+        node =
+                TestNode.start(
+                        2,
+                        SessionQuotaTest.with(
+                                new SessionLimits(
+                                        Long.MAX_VALUE,
+                                        0,
+                                        65_535,
+                                        false,
+                                        () -> 100,
+                                        1,
+                                        Long.MAX_VALUE,
+                                        month)));
+        receivers("a");
+        TestClient.durable(node, "p").send(publish(1, "x", false));
+        node.run();
+        node.clock.advanceMillis(month);
+        passSteadily();
+        assertFalse(node.rows(Spaces.ORIGINS).isEmpty());
+        node.clock.advanceMillis(Duration.ofDays(2).toMillis());
+        passSteadily();
+        assertEquals(List.of(), node.rows(Spaces.ORIGINS));
+    }
 
-/** What shards remember of publishers is swept: wills after an hour, sessions after a week. */
+    /** What shards remember of publishers is swept: wills after an hour, sessions after a week. */
     @Test
     void originsAreForgottenInTime() {
         receivers("a", "$share/g/a");

@@ -106,7 +106,8 @@ class LeadershipChangeTest {
                                         false,
                                         () -> offlineMax,
                                         1,
-                                        Long.MAX_VALUE, 0)),
+                                        Long.MAX_VALUE,
+                                        0)),
                         metrics);
         var _ = shards.open();
         run();

@@ -1,29 +1,29 @@
 package io.carillon.shard;
 
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import io.carillon.shard.store.Spaces;
-import io.carillon.session.PublishAttempt;
-import io.carillon.shard.api.Publication;
 import static io.carillon.shard.TestClient.Options.DURABLE;
 import static io.carillon.shard.TestSinks.drain;
 import static io.carillon.shard.TestSinks.enrol;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.PublishSequence;
+import io.carillon.session.PublishAttempt;
 import io.carillon.session.QueueLimits;
 import io.carillon.shard.api.DeclaredQueues;
 import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.DiskSpace;
 import io.carillon.shard.api.InternalQueues;
+import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.SessionLimits;
 import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.api.SharedSettings;
 import io.carillon.shard.api.SinkSession;
+import io.carillon.shard.store.Spaces;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -67,24 +67,42 @@ class RejectionTest {
         assertEquals(4, TestClient.durable(node, "healthy").takeMessages().size());
     }
 
-    @Test void aFenceSurvivesARestartAndCostsOtherPublishersNoReads() {
-node = TestNode.start(1, TestNode.SETTINGS);
-TestClient.durable(node, "s").subscribe("a", QoS.AT_LEAST_ONCE).leave();
-node.shards.diskSpace().setPeers(new DiskSpace.Peers(BitSet.valueOf(new long[] {1}), new BitSet(), List.of("n")));
-assertNotEquals(ReasonCode.SUCCESS, attempt("fenced"));
-CountingStore[] store = new CountingStore[1];
-node = node.reopen(0, TestNode.SETTINGS, opened -> store[0] = new CountingStore(opened));
-node.run(); node.advanceSeconds(2);
-int reads = store[0].reads(Spaces.ORIGINS);
-for (int i = 0; i < 100; i++) { assertEquals(ReasonCode.SUCCESS, attempt("other" + i)); }
-assertEquals(reads, store[0].reads(Spaces.ORIGINS));
-assertNotEquals(ReasonCode.SUCCESS, attempt("fenced")); }
+    @Test
+    void aFenceSurvivesARestartAndCostsOtherPublishersNoReads() {
+        node = TestNode.start(1, TestNode.SETTINGS);
+        TestClient.durable(node, "s").subscribe("a", QoS.AT_LEAST_ONCE).leave();
+        node.shards
+                .diskSpace()
+                .setPeers(
+                        new DiskSpace.Peers(
+                                BitSet.valueOf(new long[] {1}), new BitSet(), List.of("n")));
+        assertNotEquals(ReasonCode.SUCCESS, attempt("fenced"));
+        CountingStore[] store = new CountingStore[1];
+        node = node.reopen(0, TestNode.SETTINGS, opened -> store[0] = new CountingStore(opened));
+        node.run();
+        node.advanceSeconds(2);
+        int reads = store[0].reads(Spaces.ORIGINS);
+        for (int i = 0; i < 100; i++) {
+            assertEquals(ReasonCode.SUCCESS, attempt("other" + i));
+        }
+        assertEquals(reads, store[0].reads(Spaces.ORIGINS));
+        assertNotEquals(ReasonCode.SUCCESS, attempt("fenced"));
+    }
 
-private ReasonCode attempt(String publisher) {
-TestNode.TestReceipt receipt = node.publish(new Publication(TestNode.message("a", "x"), QoS.AT_LEAST_ONCE, false, publisher).in(new PublishAttempt(1, 0)));
-node.run(); return receipt.outcome(); }
+    private ReasonCode attempt(String publisher) {
+        TestNode.TestReceipt receipt =
+                node.publish(
+                        new Publication(
+                                        TestNode.message("a", "x"),
+                                        QoS.AT_LEAST_ONCE,
+                                        false,
+                                        publisher)
+                                .in(new PublishAttempt(1, 0)));
+        node.run();
+        return receipt.outcome();
+    }
 
-/** The message is too large to wait in memory, and a later one overtakes it. */
+    /** The message is too large to wait in memory, and a later one overtakes it. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
     void aQos2MessageThatOneShardCouldNotStoreArrivesOnceEverywhere(int fullShard) {

@@ -157,7 +157,14 @@ final class SessionQuotaTest {
     private static ShardSettings evicting(long userBytesMax) {
         return with(
                 new SessionLimits(
-                        Long.MAX_VALUE, userBytesMax, 65_535, false, () -> 0, 1, Long.MAX_VALUE, 0));
+                        Long.MAX_VALUE,
+                        userBytesMax,
+                        65_535,
+                        false,
+                        () -> 0,
+                        1,
+                        Long.MAX_VALUE,
+                        0));
     }
 
     @Test

@@ -1,24 +1,24 @@
 package io.carillon.simulation;
 
-import java.util.concurrent.CompletableFuture;
-import io.carillon.mqtt.packet.Publish;
-import io.carillon.shard.api.Receipt;
-import io.carillon.session.PublishOutcome;
-import io.carillon.shard.api.Publication;
-import io.carillon.mqtt.packet.Topic;
-import io.carillon.mqtt.packet.Message;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.session.PublishOutcome;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
 import io.carillon.simulation.world.SimNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -87,16 +87,16 @@ class QuorumLossTest {
                 bystander.book.got.keySet());
         assertFalse(rejected.isConnecting());
         assertTrue(accepted.isSubscribed());
-assertFalse(transmit(node, 1, 1));
+        assertFalse(transmit(node, 1, 1));
 
         dead.forEach(SimNode::start);
         simulation.await(
                 "the shard recovers",
                 20_000,
                 () -> once.isAccepted() && affected.book.got.containsKey(once.number));
-assertTrue(transmit(node, 1, 2));
-assertFalse(transmit(node, 2, 1), "the shard knows what was rejected in its absence");
-assertTrue(transmit(node, 2, 2));
+        assertTrue(transmit(node, 1, 2));
+        assertFalse(transmit(node, 2, 1), "the shard knows what was rejected in its absence");
+        assertTrue(transmit(node, 2, 2));
         assertEquals(List.of(), simulation.world().violations);
         nodes.forEach(each -> assertEquals(0, each.lapses() + each.failures(), each.toString()));
     }
@@ -167,15 +167,25 @@ assertTrue(transmit(node, 2, 2));
     }
 
     /** A retained message of an MQTT 5.0 device, which retransmits on its second connection. */
-private boolean transmit(SimNode node, long attachment, int packetId) {
-Message message = Message.of(Topic.of(name(node, "state/", DEAD_SHARD)), new byte[packetId]);
-Publication publication = new Publication(message, QoS.AT_LEAST_ONCE, true, "device", attachment, null).sentAs(new Publish(message, QoS.AT_LEAST_ONCE, true, attachment > 1, packetId));
-CompletableFuture<PublishOutcome> outcome = new CompletableFuture<>();
-node.core().router().publish(publication, Receipt.failingFast(outcome::complete));
-simulation.await("the message has an outcome", 5_000, outcome::isDone);
-return outcome.join().isSuccess(); }
+    private boolean transmit(SimNode node, long attachment, int packetId) {
+        Message message =
+                Message.of(Topic.of(name(node, "state/", DEAD_SHARD)), new byte[packetId]);
+        Publication publication =
+                new Publication(message, QoS.AT_LEAST_ONCE, true, "device", attachment, null)
+                        .sentAs(
+                                new Publish(
+                                        message,
+                                        QoS.AT_LEAST_ONCE,
+                                        true,
+                                        attachment > 1,
+                                        packetId));
+        CompletableFuture<PublishOutcome> outcome = new CompletableFuture<>();
+        node.core().router().publish(publication, Receipt.failingFast(outcome::complete));
+        simulation.await("the message has an outcome", 5_000, outcome::isDone);
+        return outcome.join().isSuccess();
+    }
 
-private PublishHistory.Sent publish(
+    private PublishHistory.Sent publish(
             SimClient client, String topic, QoS qos, PublishHistory.Kind kind) {
         client.publish(topic, qos, kind);
         return simulation.history().sent.getLast();

@@ -48,11 +48,6 @@ public final class PeerLink {
         return outbox.isUp();
     }
 
-    /** The version of the protocol that was agreed with the peer; 0 while it is down. */
-    public int version() {
-        return outbox.version();
-    }
-
     /** The round-trip time of the last heartbeat that was answered; 0 before the first. */
     public long roundTripMillis() {
         return sender.roundTripMillis();
@@ -159,6 +154,7 @@ public final class PeerLink {
 
     private void check(byte[] body) {
         if (body.length > context.settings().bodyBytesMax()) {
+            counters.tooLarge.increment();
             throw new IllegalArgumentException(
                     "a body of "
                             + body.length

@@ -10,7 +10,6 @@ import com.hazelcast.core.LifecycleEvent;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.tls.PeerTls;
 import io.carillon.loop.Loop;
-import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -21,7 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,7 +68,6 @@ public final class ClusterMember {
      *
      * @param loop where everything is told and asked
      * @param finalized completes once the cluster is at feature level 3
-     * @param mayRunOlderRelease whether, until then, a host may connect without TLS; may block
      * @throws JoinFailed if the address can't be bound, or the nodes there refuse this one
      */
     public static ClusterMember start(
@@ -78,18 +75,13 @@ public final class ClusterMember {
             Loop loop,
             InstantSource clock,
             Optional<PeerTls> peerTls,
-            CompletionStage<?> finalized,
-            Predicate<InetAddress> mayRunOlderRelease)
+            CompletionStage<?> finalized)
             throws JoinFailed {
         OwnName.SYSTEM.await(settings.reachedAt());
         Members members = new Members(loop, clock, settings.card());
         LinkedMembers linked = new LinkedMembers(settings, loop, clock, members::update);
-        MemberTls tls = new MemberTls(peerTls, mayRunOlderRelease);
-        finalized.thenRun(
-                () -> {
-                    tls.finalized();
-                    loop.offer(linked::enable);
-                });
+        MemberTls tls = new MemberTls(peerTls);
+        finalized.thenRun(() -> loop.offer(linked::enable));
         JoinInterceptor interceptor =
                 new JoinInterceptor(
                         Greeting.of(settings, tls.isOffered()),

@@ -3,12 +3,10 @@ package io.carillon.cluster.membership;
 import io.carillon.cluster.tls.PeerTls;
 import io.carillon.cluster.tls.TlsHandshake;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.Socket;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -22,32 +20,22 @@ import org.slf4j.LoggerFactory;
 final class MemberTls {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.membership");
 
-    /** Ends the handshake of a node that knows that the cluster is at feature level 3. */
-    private static final byte FINALIZED = 1;
+    /** Ends the handshake. It makes 0.3.0 require TLS of older releases too. */
+    private static final byte TLS_REQUIRED = 1;
 
     private record Connection(@Nullable SSLEngine engine, Runnable close) {}
 
     private final @Nullable PeerTls tls;
-    private final Predicate<InetAddress> mayRunOlderRelease;
     private final Map<Socket, Connection> connections = new ConcurrentHashMap<>();
-    private volatile boolean finalized;
 
-    MemberTls(Optional<PeerTls> tls, Predicate<InetAddress> mayRunOlderRelease) {
-        this.mayRunOlderRelease = mayRunOlderRelease;
+    MemberTls(Optional<PeerTls> tls) {
+
         this.tls = tls.orElse(null);
         tls.ifPresent(each -> each.onAuthorityRemoved(this::closeDisallowed));
     }
 
     boolean isOffered() {
         return tls != null;
-    }
-
-    /** From now on, a peer's older release is no reason for plaintext. */
-    void finalized() {
-        if (!finalized) {
-            finalized = true;
-            closeDisallowed();
-        }
     }
 
     /**
@@ -61,20 +49,12 @@ final class MemberTls {
         SSLEngine engine = null;
         if (peer != null && peer.offersTls()) {
             engine = tls.newEngine(isClient);
-            // A node with an empty disk learns the level here.
-            if ((TlsHandshake.run(engine, socket, finalized ? FINALIZED : 0) & FINALIZED) != 0) {
-                finalized();
-            }
-        } else if (!tls.allowsPlaintext() && (finalized || peer != null)) {
+            var _ = TlsHandshake.run(engine, socket, TLS_REQUIRED);
+        } else if (!tls.allowsPlaintext()) {
             throw new SSLException(
                     peer == null
-                            ? "its release has no TLS on this port, which feature level 3 requires"
+                            ? "its release has no TLS on this port; upgrade by one minor version at a time"
                             : "it has no cluster.tls, and cluster.tls.allowPlaintext is false");
-        } else if (!tls.allowsPlaintext() && !mayRunOlderRelease.test(socket.getInetAddress())) {
-            throw new SSLException(
-                    "its release has no TLS on this port, and its host presented no trusted certificate on this node's"
-                            + " cluster.peerBind port (if it uses another port or address, set cluster.tls.allowPlaintext until this"
-                            + " node has joined)");
         }
         connections.keySet().removeIf(Socket::isClosed);
         connections.put(socket, new Connection(engine, () -> {}));
@@ -101,9 +81,7 @@ final class MemberTls {
 
     private boolean isAllowed(@Nullable SSLEngine engine) {
         return tls == null
-                || (engine == null
-                        ? tls.allowsPlaintext() || !finalized
-                        : tls.trusts(engine.getSession()));
+                || (engine == null ? tls.allowsPlaintext() : tls.trusts(engine.getSession()));
     }
 
     private void closeDisallowed() {

@@ -60,11 +60,6 @@ final class PeerAvailability {
             public void returned(NodeId peer, List<ReliableMessage> messages) {
                 lane.dispatcher().returned(peer, messages);
             }
-
-            @Override
-            public void tooLarge(NodeId peer, byte kind, byte[] body) {
-                lane.dispatcher().tooLarge(peer, kind, body);
-            }
         };
     }
 

@@ -42,7 +42,6 @@ public final class PeerMessageDispatcher implements PeerHandler, PeerListener {
     private final List<Consumer<NodeId>> down = new ArrayList<>();
     private List<Runnable> early = new ArrayList<>();
     private final @Nullable Answerer[] answerers = new @Nullable Answerer[PeerMessageType.COUNT];
-    private final @Nullable Taker[] tooLarge = new @Nullable Taker[PeerMessageType.COUNT];
     private boolean open;
 
     public void on(byte kind, Taker taker) {
@@ -83,11 +82,6 @@ public final class PeerMessageDispatcher implements PeerHandler, PeerListener {
         down.add(listener);
     }
 
-    /** Told what of that kind a node was not sent, since it takes nothing so large. */
-    public void onTooLarge(byte kind, Taker listener) {
-        tooLarge[kind] = listener;
-    }
-
     /** All parts are there. */
     public void open() {
         open = true;
@@ -115,14 +109,6 @@ public final class PeerMessageDispatcher implements PeerHandler, PeerListener {
     @Override
     public void returned(NodeId peer, List<ReliableMessage> messages) {
         LOG.debug("{} messages for {} were rejected by the link", messages.size(), peer);
-    }
-
-    @Override
-    public void tooLarge(NodeId peer, byte kind, byte[] body) {
-        Taker taker = tooLarge[kind];
-        if (taker != null) {
-            whenOpen(() -> taker.accept(peer, ByteBuffer.wrap(body)));
-        }
     }
 
     /** The rest of a body, to keep. */

@@ -3,7 +3,6 @@ package io.carillon.cluster.protocol;
 import io.carillon.cluster.FailureTimeout;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.link.PeerLink;
-import io.carillon.cluster.link.frame.Versions;
 import io.carillon.cluster.link.message.Delivery;
 import io.carillon.cluster.membership.Members;
 import io.carillon.cluster.messaging.PeerMessageType;
@@ -83,15 +82,13 @@ public final class HealthProtocol {
         return own;
     }
 
-    /** Whether a node is ready and not slow. One of an older release is assumed to be. */
+    /** Whether a node is ready and not slow. */
     boolean canLead(NodeId node) {
         if (node.equals(members.self())) {
             return own.canLead();
         }
         Report report = reports.get(node);
-        return report == null
-                ? host.links().link(node).filter(HealthProtocol::isOlder).isPresent()
-                : report.health().canLead();
+        return report != null && report.health().canLead();
     }
 
     /** Whether another node has recently reported that its store is neither failed nor corrupt. */
@@ -114,10 +111,6 @@ public final class HealthProtocol {
 
     private boolean isReady() {
         return ready.getAsBoolean() && disk.get() == DiskState.HEALTHY;
-    }
-
-    private static boolean isOlder(PeerLink link) {
-        return link.isUp() && link.version() < Versions.HEALTH;
     }
 
     private void scheduleProbe() {
@@ -145,10 +138,9 @@ public final class HealthProtocol {
         lateMillis = 0;
         probes = 0;
         reports.values().removeIf(each -> now - each.receivedMillis() > REPORT_AGE_MILLIS_MAX);
-        // A node of an older release would hand the shards straight back.
-        boolean compares = wasReady && links.stream().noneMatch(HealthProtocol::isOlder);
+
         List<NodeHealth> peers =
-                compares ? reports.values().stream().map(Report::health).toList() : List.of();
+                wasReady ? reports.values().stream().map(Report::health).toList() : List.of();
         detector.sample(delayMillis, peers, members.size());
         syncMillis = host.log().pollSyncMillis();
         diskDetector.sample(
@@ -182,11 +174,7 @@ public final class HealthProtocol {
         wasReady = wasReady || own.ready();
         byte[] body = own.toBytes();
         for (PeerLink link : links()) {
-            if (!isOlder(link)) {
-                host.ends()
-                        .sender()
-                        .offer(link.peer(), Delivery.URGENT, PeerMessageType.HEALTH, body);
-            }
+            host.ends().sender().offer(link.peer(), Delivery.URGENT, PeerMessageType.HEALTH, body);
         }
     }
 

@@ -30,21 +30,16 @@ import org.junit.jupiter.api.Test;
 class LargeMessagesTest {
     private static final int MIB = 1 << 20;
 
-    /** What a node of the first release takes that has the usual configuration. */
-    private static final int EARLIER_FRAME_BYTES = 16 * MIB + 2 * LinkSettings.FRAME_BYTES;
-
     /** Of a node that allows clients 32 MiB. */
     private static final LinkSettings SETTINGS =
-            new LinkSettings(
-                    64 * MIB, 8 * MIB, 33 * MIB, 272 * MIB, 33 * MIB, 4 * MIB, 10, 3_000, 50,
-                    2_000);
+            new LinkSettings(64 * MIB, 8 * MIB, 33 * MIB, 272 * MIB, 4 * MIB, 10, 3_000, 50, 2_000);
 
     private final SimNet net = new SimNet();
-    private final SimNode n1 = node(1, Versions.OURS);
+    private final SimNode n1 = node(1);
 
     @Test
     void theyGoInPartsAndHeartbeatsBetweenThem() {
-        SimNode n2 = node(2, Versions.OURS);
+        SimNode n2 = node(2);
         n2.frameBytesMax = 2 * MIB;
         PeerLink link = up();
         keep("a");
@@ -63,7 +58,7 @@ class LargeMessagesTest {
 
     @Test
     void urgentMessagesOvertakeABacklogAndAreNotDroppedForIt() {
-        SimNode n2 = node(2, Versions.OURS);
+        SimNode n2 = node(2);
         up();
         assertTrue(n1.keep(2, "k"));
         int backlog = 1;
@@ -79,7 +74,7 @@ class LargeMessagesTest {
 
     @Test
     void whatIsUrgentPassesThemAndNothingElseDoes() {
-        SimNode n2 = node(2, Versions.OURS);
+        SimNode n2 = node(2);
         PeerLink link = up();
         assertTrue(n1.keep(2, "x".repeat(3 * MIB)));
         n1.links.flush();
@@ -98,47 +93,11 @@ class LargeMessagesTest {
     }
 
     @Test
-    void whatAnEarlierReleaseDoesNotTakeIsPutAsideAndTheRestGoesOn() {
-        SimNode n2 = node(2, new Versions(2, 2));
-        n2.frameBytesMax = EARLIER_FRAME_BYTES;
-        PeerLink link = up();
-        keep("a");
-        keep("x".repeat(20 * MIB));
-        keep("b");
-        net.run(5_000);
-        assertEquals(List.of("a 1", "b 1"), summary(n2));
-        assertTrue(n1.events.contains("too large for n2 20971520"), n1.events.toString());
-        assertTrue(link.isUp());
-        assertEquals(1, link.stats().tooLarge());
-        assertEquals(0, link.stats().keptBytes());
-        int events = n1.events.size();
-        keep("x".repeat(17 * MIB)); // it is known by now
-        keep("c");
-        net.run(200);
-        assertEquals(List.of("too large for n2 17825792"), n1.events.subList(events, events + 1));
-        assertEquals(List.of("a 1", "b 1", "c 1"), summary(n2));
-    }
-
-    @Test
-    void anEarlierReleaseThatTakesThemGetsThem() {
-        SimNode n2 = node(2, new Versions(2, 2));
-        n2.frameBytesMax = 33 * MIB + 2 * LinkSettings.FRAME_BYTES;
-        up();
-        keep("x".repeat(32 * MIB));
-        net.run(1_200);
-        net.pipes.getFirst().cut(); // that has nothing to do with it
-        net.run(200);
-        keep("x".repeat(31 * MIB));
-        net.run(1_200);
-        assertEquals(List.of("x 33554432", "x 32505856"), summary(n2));
-    }
-
-    @Test
     void partsAreJoinedToWhatWasCut() throws Exception {
         byte[] body = new byte[3 * MIB + 5];
         new Random(1).nextBytes(body);
         MessagesFrame whole = new MessagesFrame(1, List.of(new ReliableMessage((byte) 1, body)));
-        PartFrame.Cutter cutter = new PartFrame.Cutter(true);
+        PartFrame.Cutter cutter = new PartFrame.Cutter();
         PartFrame.Joiner joiner = new PartFrame.Joiner(whole.lengthBytes());
         List<ByteBuffer> parts = new ArrayList<>();
         for (Frame part = cutter.begin(whole); part != null; part = cutter.next()) {
@@ -155,8 +114,8 @@ class LargeMessagesTest {
         assertThrows(FrameDamaged.class, () -> small.join(parts.getFirst().rewind()));
     }
 
-    private SimNode node(int number, Versions versions) {
-        return new SimNode(net, number, SimNode.identity(number, 1), versions, SETTINGS);
+    private SimNode node(int number) {
+        return new SimNode(net, number, SimNode.identity(number, 1), Versions.OURS, SETTINGS);
     }
 
     private PeerLink up() {

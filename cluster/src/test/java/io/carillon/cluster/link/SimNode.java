@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 /** A node of a {@link SimNet}: remembers all that it is told. */
 public final class SimNode implements PeerHandler, PeerListener {
     static final LinkSettings SETTINGS =
-            new LinkSettings(20_000, 5_000, 10_000, 8_000, 8_000, 6_000, 10, 3_000, 50, 2_000);
+            new LinkSettings(20_000, 5_000, 10_000, 8_000, 6_000, 10, 3_000, 50, 2_000);
 
     final ManualLoop loop;
     final PeerLinks links;
@@ -172,11 +172,6 @@ public final class SimNode implements PeerHandler, PeerListener {
             returned.add(text);
             returnedTap.accept(text);
         }
-    }
-
-    @Override
-    public void tooLarge(NodeId peer, byte kind, byte[] body) {
-        events.add("too large for " + peer + " " + body.length);
     }
 
     public static byte[] bytes(String text) {

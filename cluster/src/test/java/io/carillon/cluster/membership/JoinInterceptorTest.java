@@ -65,9 +65,7 @@ class JoinInterceptorTest {
         Map<NodeId, HostPort> found = new HashMap<>();
         JoinInterceptor interceptor =
                 new JoinInterceptor(
-                        greeting("one", 1),
-                        new MemberTls(Optional.empty(), _ -> false),
-                        found::put);
+                        greeting("one", 1), new MemberTls(Optional.empty()), found::put);
         try (Line line = new Line()) {
             new Greeting(
                             "one",
@@ -170,7 +168,7 @@ class JoinInterceptorTest {
     }
 
     private static JoinInterceptor interceptor(Greeting own) {
-        return new JoinInterceptor(own, new MemberTls(Optional.empty(), _ -> false), (_, _) -> {});
+        return new JoinInterceptor(own, new MemberTls(Optional.empty()), (_, _) -> {});
     }
 
     private static CompletableFuture<Void> accept(Greeting own, Socket socket) {

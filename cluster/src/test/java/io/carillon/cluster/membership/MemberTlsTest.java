@@ -1,7 +1,6 @@
 package io.carillon.cluster.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,7 +21,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -48,7 +46,7 @@ final class MemberTlsTest {
 
     private final X509Bundle ca = authority();
     private final X509Bundle otherCa = authority();
-    private final MemberTls node = new MemberTls(Optional.of(tls(ca, false, ca)), _ -> true);
+    private final MemberTls node = new MemberTls(Optional.of(tls(ca, false, ca)));
     @AutoClose private final Line line = new Line();
 
     MemberTlsTest() throws Exception {}
@@ -56,10 +54,7 @@ final class MemberTlsTest {
     @Test
     void anUntrustedClientIsRejected() throws Exception {
         FutureTask<Boolean> client =
-                secure(
-                        new MemberTls(Optional.of(tls(otherCa, false, ca)), _ -> true),
-                        line.dialled,
-                        true);
+                secure(new MemberTls(Optional.of(tls(otherCa, false, ca))), line.dialled, true);
         assertThrows(SSLException.class, () -> node.secure(line.accepted, false, WITH_TLS));
         assertThrows(ExecutionException.class, client::get);
         assertThrows(IllegalStateException.class, () -> node.attach(line.accepted, () -> {}));
@@ -68,40 +63,17 @@ final class MemberTlsTest {
     @Test
     void anUntrustedServerIsRejected() throws Exception {
         FutureTask<Boolean> server =
-                secure(
-                        new MemberTls(Optional.of(tls(otherCa, false, ca)), _ -> true),
-                        line.accepted,
-                        false);
+                secure(new MemberTls(Optional.of(tls(otherCa, false, ca))), line.accepted, false);
         assertThrows(SSLException.class, () -> node.secure(line.dialled, true, WITH_TLS));
         assertThrows(ExecutionException.class, server::get);
     }
 
     @Test
-    void onlyAnOlderReleaseMayUsePlaintextAndOnlyUntilFinalize() throws Exception {
+    void plaintextIsRejectedFromEveryRelease() {
         assertThrows(SSLException.class, () -> node.secure(line.accepted, false, WITHOUT_TLS));
-        node.secure(line.accepted, false, null);
-        CompletableFuture<Boolean> closed = new CompletableFuture<>();
-        assertNull(node.attach(line.accepted, () -> closed.complete(true)));
-        assertFalse(closed.isDone());
-        node.finalized();
-        assertTrue(closed.isDone());
         assertThrows(SSLException.class, () -> node.secure(line.accepted, false, null));
-    }
-
-    @Test
-    void aNewNodeRequiresTlsOnceItHasMetAFinalizedOne() throws Exception {
-        MemberTls finalized = new MemberTls(Optional.of(tls(ca, false, ca)), _ -> true);
-        finalized.finalized();
-        connect(finalized);
-        assertThrows(SSLException.class, () -> node.secure(line.accepted, false, null));
-    }
-
-    @Test
-    void aNewNodeRejectsAnOlderReleaseWhoseHostIsNotAuthenticated() throws Exception {
-        MemberTls empty = new MemberTls(Optional.of(tls(ca, false, ca)), _ -> false);
-        assertThrows(SSLException.class, () -> empty.secure(line.accepted, false, null));
-        assertThrows(SSLException.class, () -> empty.secure(line.dialled, true, null));
-        assertThrows(IllegalStateException.class, () -> empty.attach(line.accepted, () -> {}));
+        assertThrows(SSLException.class, () -> node.secure(line.dialled, true, null));
+        assertThrows(IllegalStateException.class, () -> node.attach(line.accepted, () -> {}));
     }
 
     @Test
@@ -114,8 +86,22 @@ final class MemberTlsTest {
         assertTrue(interceptor.tlsFailure(now).orElseThrow().contains("it has no cluster.tls"));
         assertEquals(Optional.empty(), interceptor.tlsFailure(now + TimeUnit.MINUTES.toNanos(1)));
 
-        greeting(2, null).write(line.dialled.getOutputStream());
-        interceptor.onAccept(line.accepted);
+        try (Line next = new Line()) {
+            JoinInterceptor peer =
+                    new JoinInterceptor(
+                            greeting(2, WITH_TLS),
+                            new MemberTls(Optional.of(tls(ca, false, ca))),
+                            (_, _) -> {});
+            FutureTask<Boolean> dialing =
+                    new FutureTask<>(
+                            () -> {
+                                peer.onConnect(next.dialled);
+                                return true;
+                            });
+            Thread.startVirtualThread(dialing);
+            interceptor.onAccept(next.accepted);
+            assertTrue(dialing.get());
+        }
         assertEquals(Optional.empty(), interceptor.tlsFailure(now));
     }
 
@@ -124,16 +110,16 @@ final class MemberTlsTest {
     }
 
     @Test
-    void plaintextCanBeAllowedAfterFinalize() throws Exception {
-        MemberTls lenient = new MemberTls(Optional.of(tls(ca, true, ca)), _ -> false);
-        lenient.finalized();
+    void plaintextCanBeAllowed() throws Exception {
+        MemberTls lenient = new MemberTls(Optional.of(tls(ca, true, ca)));
+
         lenient.secure(line.accepted, false, WITHOUT_TLS);
         assertNull(lenient.attach(line.accepted, () -> {}));
     }
 
     @Test
     void dataSurvivesFragmentationAndKeyUpdates() throws Exception {
-        MemberTls peer = new MemberTls(Optional.of(tls(ca, false, ca)), _ -> true);
+        MemberTls peer = new MemberTls(Optional.of(tls(ca, false, ca)));
         connect(peer);
         SSLEngine client = peer.attach(line.dialled, () -> {});
         SSLEngine server = node.attach(line.accepted, () -> {});

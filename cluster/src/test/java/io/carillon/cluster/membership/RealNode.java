@@ -52,12 +52,7 @@ final class RealNode implements MembersListener, AutoCloseable {
             return new RealNode(
                     loop,
                     ClusterMember.start(
-                            settings,
-                            loop,
-                            InstantSource.system(),
-                            tls,
-                            new CompletableFuture<>(),
-                            _ -> false),
+                            settings, loop, InstantSource.system(), tls, new CompletableFuture<>()),
                     bounds);
         } catch (JoinFailed e) {
             loop.close();

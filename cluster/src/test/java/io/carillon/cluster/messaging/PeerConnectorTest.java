@@ -143,9 +143,6 @@ class PeerConnectorTest {
 
                     @Override
                     public void returned(NodeId peer, List<ReliableMessage> messages) {}
-
-                    @Override
-                    public void tooLarge(NodeId peer, byte kind, byte[] body) {}
                 };
         return new PeerLinks(
                 loop,

@@ -260,8 +260,12 @@ public final class PublishFlow implements AckQueue.Sink {
         detectBridge(packet);
         PendingAck ack = new PendingAck(acks, packet.packetId(), packet.qos());
         Publication publication = publication(packet);
-if (resends == null && session instanceof DurableLink && shardsSupport(Capability.TRANSMISSIONS)) { publication = publication.sentAs(packet); }
-PublishOutcome outcome = broker.router().publish(publication, match, ack);
+        if (resends == null
+                && session instanceof DurableLink
+                && shardsSupport(Capability.TRANSMISSIONS)) {
+            publication = publication.sentAs(packet);
+        }
+        PublishOutcome outcome = broker.router().publish(publication, match, ack);
         if (outcome != null) {
             acks.answer(packet.packetId(), packet.qos(), outcome);
         } else {
@@ -318,9 +322,17 @@ PublishOutcome outcome = broker.router().publish(publication, match, ack);
     }
 
     /** A standalone node needs no feature level: it stores fences in a released format. */
-    private boolean shardsSupport(Capability capability) { return !broker.sessions().leadersChange() || broker.features().shards().allows(capability); }
+    private boolean shardsSupport(Capability capability) {
+        return !broker.sessions().leadersChange() || broker.features().shards().allows(capability);
+    }
 
-private @Nullable PublishAttempt attempt(Publish packet) { return resends != null && packet.qos().acknowledged() && shardsSupport(Capability.PUBLISH_ATTEMPTS) ? resends.attempt() : null; }
+    private @Nullable PublishAttempt attempt(Publish packet) {
+        return resends != null
+                        && packet.qos().acknowledged()
+                        && shardsSupport(Capability.PUBLISH_ATTEMPTS)
+                ? resends.attempt()
+                : null;
+    }
 
     private void answered(int packetId, ReasonCode reason, PublishOutcome outcome) {
         if (resends != null) {

@@ -201,7 +201,7 @@ public final class ClusterMetrics {
                 .with(
                         COUNTER,
                         "peer.oversized",
-                        "Messages not sent because they exceed the size limit of a peer on an earlier release",
+                        "Messages not sent because they exceed the size limit of the link",
                         LinkStats::tooLarge)
                 .with(
                         COUNTER,

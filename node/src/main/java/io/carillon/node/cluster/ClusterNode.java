@@ -61,20 +61,16 @@ import io.carillon.storage.StoreView;
 import io.carillon.topic.TopicTrie;
 import io.netty.channel.ChannelHandler;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -396,9 +392,7 @@ public final class ClusterNode implements Deployment {
         MemberSettings settings = setup.member(links.port(), isBlank(), links.lanes().size() - 1);
         Membership joining;
         try {
-            joining =
-                    links.join(
-                            settings, finalized, mayRunOlderRelease(settings.card().peer().port()));
+            joining = links.join(settings, finalized);
         } catch (JoinFailed e) {
             throw new StartException(String.valueOf(e.getMessage()));
         }
@@ -440,19 +434,6 @@ public final class ClusterNode implements Deployment {
                                     rebuilding));
                     return this;
                 });
-    }
-
-    /**
-     * A new node does not know whether its cluster is finalized, and would bring in the members,
-     * time and bans of an unauthenticated peer. So the peer's host must first authenticate on the
-     * links' port.
-     */
-    private Predicate<InetAddress> mayRunOlderRelease(int peerPort) {
-        boolean wasMember = new StoredBootstrapRecord(store, ClusterCore.SPACE).held() != null;
-        return host ->
-                wasMember
-                        || core.joined().state() == Future.State.SUCCESS
-                        || links.findsOlderRelease(new InetSocketAddress(host, peerPort));
     }
 
     private boolean isBlank() {

@@ -85,7 +85,6 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
                 memory.scaled(usual.congestedBytes()),
                 Math.max(memory.scaled(usual.bodyBytesMax()), packetBytesMax),
                 BODY_BYTES_MAX,
-                Math.max(usual.earlierBodyBytesMax(), packetBytesMax),
                 usual.windowBytes(),
                 usual.callsMax(),
                 LeaseTerms.of(failureTimeout(config)).shortened().answerMillis(),

@@ -12,8 +12,6 @@ import io.carillon.peers.PeerMessage;
 import io.carillon.peers.SessionMessage;
 import io.carillon.peers.UnreadableMessage;
 import io.carillon.peers.retained.RetainedAnswers;
-import io.carillon.session.PublishOutcome;
-import io.carillon.session.PublishOutcome.Reason;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -36,9 +34,6 @@ record PeerTrafficHandler(
 
         peerMessageDispatcher.onMember(PeerMessageType.TRAFFIC, this::traffic);
         peerMessageDispatcher.onQuestion(PeerMessageType.QUESTION, (_, asked) -> question(asked));
-        peerMessageDispatcher.onTooLarge(
-                PeerMessageType.LOG, (_, body) -> log.tooLarge(shard(body)));
-        peerMessageDispatcher.onTooLarge(PeerMessageType.TRAFFIC, this::refuse);
     }
 
     private void frame(NodeId from, ByteBuffer body) {
@@ -113,23 +108,6 @@ record PeerTrafficHandler(
 
     private TrafficLane ofNumber(long number) {
         return lanes.get(LaneId.ofNumber(number, lanes.size()));
-    }
-
-    /** A publication that a node can't take is refused: its publisher would wait for good. */
-    private void refuse(NodeId to, ByteBuffer body) {
-        try {
-            if (PeerCodec.decode(PeerMessageDispatcher.copy(body))
-                    instanceof PeerMessage.Publishing publishing) {
-                PublishOutcome refused =
-                        Reason.NOT_SENT.because(
-                                "node "
-                                        + to
-                                        + " cannot receive it; compare mqtt.maxPacketSize on all nodes");
-                stored(new PeerMessage.Stored(publishing.receipt(), refused, List.of(), true));
-            }
-        } catch (UnreadableMessage e) {
-            LOG.error("dropped a message for node {}: {}", to, e.getMessage());
-        }
     }
 
     private void question(Message.Asked asked) {

@@ -31,7 +31,6 @@ import io.carillon.node.environment.Membership;
 import io.carillon.node.environment.PeerNetwork;
 import io.carillon.storage.Store;
 import io.netty.channel.ChannelHandler;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -43,7 +42,6 @@ import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** A cluster in production: links over gRPC, membership by Hazelcast, and requests in files. */
@@ -113,24 +111,11 @@ public record SystemCluster(Path dataDir) implements ClusterEnvironment {
         }
 
         @Override
-        public boolean findsOlderRelease(InetSocketAddress peer) {
-            return grpc.findsOlderRelease(peer);
-        }
-
-        @Override
-        public Membership join(
-                MemberSettings settings,
-                CompletableFuture<Void> finalized,
-                Predicate<InetAddress> mayRunOlderRelease)
+        public Membership join(MemberSettings settings, CompletableFuture<Void> finalized)
                 throws JoinFailed {
             return new HazelcastMembership(
                     ClusterMember.start(
-                            settings,
-                            loop(),
-                            InstantSource.system(),
-                            grpc.tls(),
-                            finalized,
-                            mayRunOlderRelease),
+                            settings, loop(), InstantSource.system(), grpc.tls(), finalized),
                     grpc);
         }
 

@@ -1,12 +1,12 @@
 package io.carillon.peers.publish;
 
-import java.util.ArrayDeque;
-import java.util.Queue;
 import io.carillon.cluster.NodeId;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Reason;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ final class DeliveryStream {
 
     private static final long UNREPORTED_BYTES_MAX = 256 * 1024;
 
-private final int shard;
+    private final int shard;
     private final DeliveryBudget budget;
 
     private volatile State state;
@@ -39,8 +39,8 @@ private final int shard;
     private int holds;
     private boolean refused;
     private long lastNumber;
-private final Queue<PendingDelivery> unreported = new ArrayDeque<>(0);
-private long unreportedBytes;
+    private final Queue<PendingDelivery> unreported = new ArrayDeque<>(0);
+    private long unreportedBytes;
 
     // The ends of the list of what is not answered.
     private @Nullable PendingDelivery oldest;
@@ -76,7 +76,10 @@ private long unreportedBytes;
         refused = false;
         if (next != null) {
             leaderlessMillis = 0;
-            enter(State.AVAILABLE); unreported.forEach(this::add); unreported.clear(); unreportedBytes = 0;
+            enter(State.AVAILABLE);
+            unreported.forEach(this::add);
+            unreported.clear();
+            unreportedBytes = 0;
         } else if (state == State.AVAILABLE) {
             enter(State.FAILING_OVER);
         }
@@ -95,12 +98,19 @@ private long unreportedBytes;
         return isUnavailable() && (failsFast || !budget.admits(bytes.get()));
     }
 
-    /** Keeps the latest rejections for the next leader, which records them before it stores later messages. */
-void reportLater(PendingDelivery rejected) {
-unreported.add(rejected); unreportedBytes += rejected.bytes();
-while (unreportedBytes > UNREPORTED_BYTES_MAX) { unreportedBytes -= unreported.remove().bytes(); } }
+    /**
+     * Keeps the latest rejections for the next leader, which records them before it stores later
+     * messages.
+     */
+    void reportLater(PendingDelivery rejected) {
+        unreported.add(rejected);
+        unreportedBytes += rejected.bytes();
+        while (unreportedBytes > UNREPORTED_BYTES_MAX) {
+            unreportedBytes -= unreported.remove().bytes();
+        }
+    }
 
-/** Counts time without a leader; true if that has just made the shard unavailable. */
+    /** Counts time without a leader; true if that has just made the shard unavailable. */
     boolean age(long millis, long failoverMillisMax) {
         if (state != State.FAILING_OVER) {
             return false;

@@ -1,9 +1,9 @@
 package io.carillon.peers.publish;
 
-import io.carillon.session.PublishAttempt;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.peers.PeerMessage.Part;
 import io.carillon.record.PublishSequence;
+import io.carillon.session.PublishAttempt;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Dropped;
 import io.carillon.session.PublishOutcome.Reason;
@@ -162,8 +162,16 @@ final class PendingDelivery {
     /** Its shard is unavailable. */
     void reject() {
         if (share != null) {
-            share.notSent(); }
-if (!done && publication.transmission() != null) { stream.reportLater(new PendingDelivery(publication.in(PublishAttempt.OLDEST.failed()), stream, purpose, Receipt.failingFast(_ -> {}))); }
+            share.notSent();
+        }
+        if (!done && publication.transmission() != null) {
+            stream.reportLater(
+                    new PendingDelivery(
+                            publication.in(PublishAttempt.OLDEST.failed()),
+                            stream,
+                            purpose,
+                            Receipt.failingFast(_ -> {})));
+        }
         done(DeliveryStream.NO_QUORUM);
     }
 

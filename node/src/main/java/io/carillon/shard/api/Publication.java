@@ -1,13 +1,13 @@
 package io.carillon.shard.api;
 
-import io.carillon.mqtt.packet.Publish;
-import io.carillon.session.Transmission;
 import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.record.Author;
 import io.carillon.record.Principal;
 import io.carillon.record.PublishSequence;
 import io.carillon.session.PublishAttempt;
+import io.carillon.session.Transmission;
 import io.carillon.topic.PartitionAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,8 @@ public record Publication(
         @Nullable Principal principal,
         Source source,
         @Nullable PublishAttempt attempt,
-        List<PartitionAddress> addresses, @Nullable Transmission transmission) {
+        List<PartitionAddress> addresses,
+        @Nullable Transmission transmission) {
     /** Who keeps the message if a receiver has no room. */
     public enum Source {
         /** Its publisher, which gets the rejection. */
@@ -102,7 +103,8 @@ public record Publication(
                 principal,
                 source,
                 attempt,
-                List.of(), null);
+                List.of(),
+                null);
     }
 
     public Publication(Message message, QoS qos, boolean retain, @Nullable String publisherId) {
@@ -137,7 +139,8 @@ public record Publication(
                 principal,
                 source,
                 attempt,
-                addresses, transmission);
+                addresses,
+                transmission);
     }
 
     public Publication withMessage(Message other) {
@@ -151,7 +154,8 @@ public record Publication(
                 principal,
                 source,
                 attempt,
-                addresses, transmission);
+                addresses,
+                transmission);
     }
 
     public Publication addressedTo(List<PartitionAddress> partitions) {
@@ -164,12 +168,27 @@ public record Publication(
                 sequence,
                 principal,
                 source,
-                attempt, partitions, transmission);
+                attempt,
+                partitions,
+                transmission);
     }
 
-    public Publication sentAs(Publish packet) { return new Publication(message, qos, retain, publisherId, attachment, sequence, principal, source, attempt, addresses, new Transmission(packet.packetId(), packet.dup())); }
+    public Publication sentAs(Publish packet) {
+        return new Publication(
+                message,
+                qos,
+                retain,
+                publisherId,
+                attachment,
+                sequence,
+                principal,
+                source,
+                attempt,
+                addresses,
+                new Transmission(packet.packetId(), packet.dup()));
+    }
 
-public Publication in(PublishAttempt other) {
+    public Publication in(PublishAttempt other) {
         return new Publication(
                 message,
                 qos,
@@ -180,7 +199,8 @@ public Publication in(PublishAttempt other) {
                 principal,
                 source,
                 other,
-                addresses, transmission);
+                addresses,
+                transmission);
     }
 
     /**

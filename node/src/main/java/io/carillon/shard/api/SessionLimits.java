@@ -22,7 +22,8 @@ public record SessionLimits(
         boolean forAnyUser,
         IntSupplier offlineMax,
         int nodes,
-        long heapBytesMax, long expiryMillisMax) {
+        long heapBytesMax,
+        long expiryMillisMax) {
     public static final SessionLimits NONE = new SessionLimits(Long.MAX_VALUE, 0, 65_535, false);
 
     /** Without eviction and without a reserve. */
@@ -33,7 +34,9 @@ public record SessionLimits(
                 filterBytesMax,
                 forAnyUser,
                 () -> Integer.MAX_VALUE,
-                1, Long.MAX_VALUE, 0);
+                1,
+                Long.MAX_VALUE,
+                0);
     }
 
     /** False if the session must stay in the heap whatever its filters are. */

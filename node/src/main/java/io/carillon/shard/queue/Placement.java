@@ -8,7 +8,6 @@ import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.record.PublishSequence;
 import io.carillon.record.Queued;
 import io.carillon.session.DropRecord;
 import io.carillon.session.DurableSession;
@@ -102,7 +101,8 @@ final class Placement {
     }
 
     private boolean isFenced(Publication publication, DurableSubscriber queue) {
-        return verdicts.mayBeFenced(publication) && verdicts.isFenced(publication, Destination.of(queue));
+        return verdicts.mayBeFenced(publication)
+                && verdicts.isFenced(publication, Destination.of(queue));
     }
 
     /** An empty queue takes a message of any size, or it would reject that one forever. */
@@ -238,12 +238,18 @@ final class Placement {
                             && !publication.qos().min(target.qos()).acknowledged()
                             && subscriber.online();
             int before = placed.size();
-if (subscriber.isProtected()) { addToProtected(target, subscriber);
+            if (subscriber.isProtected()) {
+                addToProtected(target, subscriber);
             } else if (canReject(subscriber)) {
                 addToInternal(subscriber);
             } else if (!place(publication, target, subscriber, placed)) {
-                droppedBy(subscriber); }
-if (placed.size() > before && verdicts.mayBeFenced(publication) && canReject(subscriber)) { verdicts.stored(publication, Destination.of(subscriber), Verdicts.Verdict.STORE); }
+                droppedBy(subscriber);
+            }
+            if (placed.size() > before
+                    && verdicts.mayBeFenced(publication)
+                    && canReject(subscriber)) {
+                verdicts.stored(publication, Destination.of(subscriber), Verdicts.Verdict.STORE);
+            }
         }
 
         private void addToProtected(Target target, DurableSubscriber queue) {
@@ -364,7 +370,9 @@ if (placed.size() > before && verdicts.mayBeFenced(publication) && canReject(sub
         private void rejectedBy(DurableSubscriber queue, Reason reason) {
             include(reason.because(isFull(queue)));
             shard.slowed(publication, Cause.QUEUE_NEARLY_FULL, isFull(queue));
-            Destination destination = Destination.of(queue); verdicts.fence(publication, destination); verdicts.rejected(publication, destination);
+            Destination destination = Destination.of(queue);
+            verdicts.fence(publication, destination);
+            verdicts.rejected(publication, destination);
         }
     }
 

@@ -47,7 +47,9 @@ public final class QueueWriter {
         this.evicted = evicted;
         this.shard = shard;
         this.commits = new PendingCommits(shard, scheduler, deduplication);
-        this.verdicts = deduplication.verdicts(); this.placement = new Placement(shard, scheduler, commits, verdicts, evicted); this.rejections = verdicts.rejections();
+        this.verdicts = deduplication.verdicts();
+        this.placement = new Placement(shard, scheduler, commits, verdicts, evicted);
+        this.rejections = verdicts.rejections();
         this.conflicts =
                 new RetainedConflicts(new ShardConflictHost(shard, scheduler), shard.retained());
         evicted.loadedFanOut().writeWith(placement::placeBroadcast);
@@ -191,7 +193,8 @@ public final class QueueWriter {
         }
         for (Target target : lacking) {
             DurableSubscriber queue = (DurableSubscriber) target.subscriber();
-            if (verdicts.judge(publication, Destination.of(queue)) == Verdicts.Verdict.REJECTED_BEFORE) {
+            if (verdicts.judge(publication, Destination.of(queue))
+                    == Verdicts.Verdict.REJECTED_BEFORE) {
                 PublishOutcome.Reason reason =
                         queue.kind() == QueueKind.WORK_QUEUE
                                 ? PublishOutcome.Reason.WORK_QUEUE_FULL
@@ -202,7 +205,8 @@ public final class QueueWriter {
         }
         if (!hasRoom()) {
             for (Target target : lacking) {
-                verdicts.fence(publication, Destination.of((DurableSubscriber) target.subscriber()));
+                verdicts.fence(
+                        publication, Destination.of((DurableSubscriber) target.subscriber()));
             }
             // The next leader must have the fences before the publisher has the rejection.
             refuse(

@@ -1,18 +1,12 @@
 package io.carillon.shard.queue;
 
 import io.carillon.record.PublishSequence;
-import io.carillon.record.Rows;
 import io.carillon.record.ShardRecord.Received;
 import io.carillon.record.TakenNumbers;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.state.DurableSubscriber;
-import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.state.SinkQueue;
-import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.PublishSource;
-import io.carillon.shard.store.Spaces;
-import java.util.HashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,9 +30,9 @@ public final class Rejections {
 
     private final DeduplicationRows rows;
 
-
-
-    Rejections(DeduplicationRows rows) { this.rows = rows; }
+    Rejections(DeduplicationRows rows) {
+        this.rows = rows;
+    }
 
     /** The shard stored nothing of what came that way; see {@link PublishSource}. */
     public static String unstored(@Nullable String via) {
@@ -92,8 +86,6 @@ public final class Rejections {
                 source.via(),
                 new TakenNumbers(end(sequence), 0).without(sequence.number()));
     }
-
-
 
     public boolean contains(PublishSequence sequence, String kind) {
         return !row(source(sequence, kind), sequence).has(sequence.number());

@@ -1,117 +1,208 @@
 package io.carillon.shard.queue;
 
-import io.carillon.shard.queue.Destination.Kind;
-import io.carillon.shard.api.Publication.Source;
-import java.util.function.BooleanSupplier;
-import java.util.Objects;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.shard.api.Publication;
 import io.carillon.record.PublishSequence;
-import io.carillon.shard.store.PublishSource;
-import io.carillon.record.TakenNumbers;
 import io.carillon.record.ShardRecord.Received;
+import io.carillon.record.TakenNumbers;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Publication.Source;
+import io.carillon.shard.queue.Destination.Kind;
+import io.carillon.shard.store.PublishSource;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-/** Decides whether a destination may store a message, from deduplication rows alone. Destinations only report whether they had room. */
+
+/**
+ * Decides whether a destination may store a message, from deduplication rows alone. Destinations
+ * only report whether they had room.
+ */
 public final class Verdicts {
-/** The newest connection of a client that sent a retained message to subscribers or streams. */
-private static final String CONNECTION = "!connection";
+    /** The newest connection of a client that sent a retained message to subscribers or streams. */
+    private static final String CONNECTION = "!connection";
 
-private final DeduplicationRows rows;
-private final Rejections rejections;
-private final OrderFences fences;
-private final boolean clustered;
-private final BooleanSupplier hasAttempts;
+    private final DeduplicationRows rows;
+    private final Rejections rejections;
+    private final OrderFences fences;
+    private final boolean clustered;
+    private final BooleanSupplier hasAttempts;
 
-public enum Verdict {
-STORE,
-/** It was rejected before, and may be stored now. */
-RETRY, DUPLICATE,
-/** Its earlier rejection stands. */
-REJECTED_BEFORE,
-/** Storing it would break its publisher's order. */
-FENCED,
-/** It is a late copy from a former connection. */
-SUPERSEDED;
+    public enum Verdict {
+        STORE,
+        /** It was rejected before, and may be stored now. */
+        RETRY,
+        DUPLICATE,
+        /** Its earlier rejection stands. */
+        REJECTED_BEFORE,
+        /** Storing it would break its publisher's order. */
+        FENCED,
+        /** It is a late copy from a former connection. */
+        SUPERSEDED;
 
-public boolean allowsStoring() { return this == STORE || this == RETRY; } }
+        public boolean allowsStoring() {
+            return this == STORE || this == RETRY;
+        }
+    }
 
-/** @param hasAttempts whether all publishers that resend rejected messages have attempts */
-Verdicts(DeduplicationRows rows, boolean clustered, BooleanSupplier hasAttempts) {
-this.rows = rows; this.rejections = new Rejections(rows); this.fences = new OrderFences(rows, clustered); this.clustered = clustered; this.hasAttempts = hasAttempts; }
+    /**
+     * @param hasAttempts whether all publishers that resend rejected messages have attempts
+     */
+    Verdicts(DeduplicationRows rows, boolean clustered, BooleanSupplier hasAttempts) {
+        this.rows = rows;
+        this.rejections = new Rejections(rows);
+        this.fences = new OrderFences(rows, clustered);
+        this.clustered = clustered;
+        this.hasAttempts = hasAttempts;
+    }
 
-public Rejections rejections() { return rejections; }
+    public Rejections rejections() {
+        return rejections;
+    }
 
-/** Changes nothing. */
-public Verdict judge(Publication publication, Destination destination) {
-PublishSequence sequence = publication.sequence();
-boolean rejected = false;
-// A former leader's copy is not marked as a repeat, and may arrive after its successor's.
-if (sequence != null && (clustered || sequence.repeat())) {
-TakenNumbers taken = taken(new PublishSource(sequence.session(), destination.via()));
-boolean seen = taken.has(sequence.number());
-rejected = (seen || sequence.repeat() || publication.qos() == QoS.EXACTLY_ONCE || publication.keepsItsNumber()) && rejections.contains(sequence, destination.name());
-if (seen && !rejected) { return Verdict.DUPLICATE; }
-if (rejected && rejectionStands(publication, sequence, destination, taken.newest())) { return Verdict.REJECTED_BEFORE; } }
-if (fences.blocks(publication, destination)) { return Verdict.FENCED; }
-if (isSuperseded(publication, destination)) { return Verdict.SUPERSEDED; }
-return rejected ? Verdict.RETRY : Verdict.STORE; }
+    /** Changes nothing. */
+    public Verdict judge(Publication publication, Destination destination) {
+        PublishSequence sequence = publication.sequence();
+        boolean rejected = false;
+        // A former leader's copy is not marked as a repeat, and may arrive after its successor's.
+        if (sequence != null && (clustered || sequence.repeat())) {
+            TakenNumbers taken = taken(new PublishSource(sequence.session(), destination.via()));
+            boolean seen = taken.has(sequence.number());
+            rejected =
+                    (seen
+                                    || sequence.repeat()
+                                    || publication.qos() == QoS.EXACTLY_ONCE
+                                    || publication.keepsItsNumber())
+                            && rejections.contains(sequence, destination.name());
+            if (seen && !rejected) {
+                return Verdict.DUPLICATE;
+            }
+            if (rejected && rejectionStands(publication, sequence, destination, taken.newest())) {
+                return Verdict.REJECTED_BEFORE;
+            }
+        }
+        if (fences.blocks(publication, destination)) {
+            return Verdict.FENCED;
+        }
+        if (isSuperseded(publication, destination)) {
+            return Verdict.SUPERSEDED;
+        }
+        return rejected ? Verdict.RETRY : Verdict.STORE;
+    }
 
-/** After a failover the cluster repeats messages itself, also those that no fence has kept in order. */
-private boolean rejectionStands(Publication publication, PublishSequence sequence, Destination destination, long newest) {
-Kind kind = destination.kind();
-if (kind != Kind.QUEUE && !publication.keepsItsNumber()) { return true; }
-return kind != Kind.GROUP && kind != Kind.DELAYED && publication.attempt() == null && publication.source() == Source.PUBLISHER && clustered && hasAttempts.getAsBoolean()
-&& !rejections.containsAllAfter(sequence, newest, destination.name()); }
+    /**
+     * After a failover the cluster repeats messages itself, also those that no fence has kept in
+     * order.
+     */
+    private boolean rejectionStands(
+            Publication publication,
+            PublishSequence sequence,
+            Destination destination,
+            long newest) {
+        Kind kind = destination.kind();
+        if (kind != Kind.QUEUE && !publication.keepsItsNumber()) {
+            return true;
+        }
+        return kind != Kind.GROUP
+                && kind != Kind.DELAYED
+                && publication.attempt() == null
+                && publication.source() == Source.PUBLISHER
+                && clustered
+                && hasAttempts.getAsBoolean()
+                && !rejections.containsAllAfter(sequence, newest, destination.name());
+    }
 
-/** The client has resent or forgotten it. What a session has numbered is in order anyway. */
-private boolean isSuperseded(Publication publication, Destination destination) {
-PublishSequence sequence = publication.sequence();
-if (!clustered || (sequence != null && sequence.session() >= 0)) { return false; }
-PublishSource connection = connection(publication, destination);
-return (connection != null && taken(connection).newest() > publication.attachment())
-|| (destination.kind() == Kind.ORDERED && fences.followsSuperseded(publication)); }
+    /** The client has resent or forgotten it. What a session has numbered is in order anyway. */
+    private boolean isSuperseded(Publication publication, Destination destination) {
+        PublishSequence sequence = publication.sequence();
+        if (!clustered || (sequence != null && sequence.session() >= 0)) {
+            return false;
+        }
+        PublishSource connection = connection(publication, destination);
+        return (connection != null && taken(connection).newest() > publication.attachment())
+                || (destination.kind() == Kind.ORDERED && fences.followsSuperseded(publication));
+    }
 
-/** Null unless the message is compared with its client's other connections. */
-private @Nullable PublishSource connection(Publication publication, Destination destination) {
-String client = publication.publisherId();
-boolean retaining = destination.kind() == Kind.RETAINED;
-boolean compared = retaining || (publication.retain() && destination.kind() == Kind.ORDERED && publication.source() == Source.PUBLISHER);
-if (!clustered || !compared || client == null || publication.attachment() == 0) { return null; }
-long hash = 0xCBF29CE484222325L;
-for (int i = 0; i < client.length(); i++) { hash = (hash ^ client.charAt(i)) * 0x100000001B3L; }
-return new PublishSource(hash ^ hash >>> 32 | Long.MIN_VALUE, retaining ? DeduplicationTable.RETAINED : CONNECTION); }
+    /** Null unless the message is compared with its client's other connections. */
+    private @Nullable PublishSource connection(Publication publication, Destination destination) {
+        String client = publication.publisherId();
+        boolean retaining = destination.kind() == Kind.RETAINED;
+        boolean compared =
+                retaining
+                        || (publication.retain()
+                                && destination.kind() == Kind.ORDERED
+                                && publication.source() == Source.PUBLISHER);
+        if (!clustered || !compared || client == null || publication.attachment() == 0) {
+            return null;
+        }
+        long hash = 0xCBF29CE484222325L;
+        for (int i = 0; i < client.length(); i++) {
+            hash = (hash ^ client.charAt(i)) * 0x100000001B3L;
+        }
+        return new PublishSource(
+                hash ^ hash >>> 32 | Long.MIN_VALUE,
+                retaining ? DeduplicationTable.RETAINED : CONNECTION);
+    }
 
-/** False if no destination has a fence for the message, which is the usual case. */
-boolean mayBeFenced(Publication publication) { return fences.mayApply(publication); }
+    /** False if no destination has a fence for the message, which is the usual case. */
+    boolean mayBeFenced(Publication publication) {
+        return fences.mayApply(publication);
+    }
 
-/** The part of the verdict that is left for a queue once its shard has admitted the message. */
-boolean isFenced(Publication publication, Destination queue) { return fences.blocks(publication, queue); }
+    /** The part of the verdict that is left for a queue once its shard has admitted the message. */
+    boolean isFenced(Publication publication, Destination queue) {
+        return fences.blocks(publication, queue);
+    }
 
-public boolean isBehindOverflow(Publication publication) { return fences.hasRejected(publication, Destination.BACKLOG); }
+    public boolean isBehindOverflow(Publication publication) {
+        return fences.hasRejected(publication, Destination.BACKLOG);
+    }
 
-/** Stages a message's number. A shared group's numbers have gaps, which other members may hand over later. */
-public Received takes(PublishSequence sequence, @Nullable String via) {
-PublishSource source = new PublishSource(sequence.session(), via);
-TakenNumbers before = clustered || sequence.repeat() ? taken(source) : TakenNumbers.NONE;
-boolean gaps = clustered && via != null && !via.equals(DeduplicationTable.RETAINED) && !via.startsWith(DeduplicationTable.STREAM);
-return rows.stage(source, gaps ? before.with(sequence.number()) : before.upTo(sequence.number())); }
+    /**
+     * Stages a message's number. A shared group's numbers have gaps, which other members may hand
+     * over later.
+     */
+    public Received takes(PublishSequence sequence, @Nullable String via) {
+        PublishSource source = new PublishSource(sequence.session(), via);
+        TakenNumbers before = clustered || sequence.repeat() ? taken(source) : TakenNumbers.NONE;
+        boolean gaps =
+                clustered
+                        && via != null
+                        && !via.equals(DeduplicationTable.RETAINED)
+                        && !via.startsWith(DeduplicationTable.STREAM);
+        return rows.stage(
+                source, gaps ? before.with(sequence.number()) : before.upTo(sequence.number()));
+    }
 
-/** Call while the message's record is open. */
-public void stored(Publication publication, Destination destination, Verdict verdict) {
-if (verdict == Verdict.RETRY) { rejections.set(Objects.requireNonNull(publication.sequence()), destination.name(), false); }
-fences.passed(publication, destination);
-PublishSource connection = connection(publication, destination);
-if (connection != null && taken(connection).newest() < publication.attachment()) { rows.put(connection, new TakenNumbers(publication.attachment(), 0)); } }
+    /** Call while the message's record is open. */
+    public void stored(Publication publication, Destination destination, Verdict verdict) {
+        if (verdict == Verdict.RETRY) {
+            rejections.set(
+                    Objects.requireNonNull(publication.sequence()), destination.name(), false);
+        }
+        fences.passed(publication, destination);
+        PublishSource connection = connection(publication, destination);
+        if (connection != null && taken(connection).newest() < publication.attachment()) {
+            rows.put(connection, new TakenNumbers(publication.attachment(), 0));
+        }
+    }
 
-/** The rejection may be reported once this is durable. */
-public void rejected(Publication publication, Destination destination) {
-PublishSequence sequence = publication.sequence();
-if (sequence != null) { rejections.set(sequence, destination.name(), true); } }
+    /** The rejection may be reported once this is durable. */
+    public void rejected(Publication publication, Destination destination) {
+        PublishSequence sequence = publication.sequence();
+        if (sequence != null) {
+            rejections.set(sequence, destination.name(), true);
+        }
+    }
 
-/** The publisher must send the message again. */
-public void fence(Publication publication, Destination destination) { fences.raise(publication, destination); }
+    /** The publisher must send the message again. */
+    public void fence(Publication publication, Destination destination) {
+        fences.raise(publication, destination);
+    }
 
-public void superseded(Publication publication) { fences.supersede(publication); }
+    public void superseded(Publication publication) {
+        fences.supersede(publication);
+    }
 
-private TakenNumbers taken(PublishSource source) { return Objects.requireNonNullElse(rows.get(source), TakenNumbers.NONE); }
+    private TakenNumbers taken(PublishSource source) {
+        return Objects.requireNonNullElse(rows.get(source), TakenNumbers.NONE);
+    }
 }

@@ -1,11 +1,11 @@
 package io.carillon.shard.retained;
 
-import io.carillon.record.PublishSequence;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 
 import io.carillon.loop.Slices;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.record.PublishSequence;
 import io.carillon.record.RetainedRow;
 import io.carillon.record.ShardRecord;
 import io.carillon.record.ShardRecord.Heard;
@@ -24,13 +24,10 @@ import io.carillon.shard.api.RetainedQuery;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.queue.DeduplicationTable;
 import io.carillon.shard.state.ShardContext;
-import io.carillon.shard.store.ShardStopped;
-import io.carillon.storage.StorageException;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -93,7 +90,7 @@ public final class RetainedStore {
         }
         PublishOutcome outcome = STORED;
         PublishOutcome diskFull = shard.diskSpace().rejection(shard.number());
-         if (message.payload().length == 0) {
+        if (message.payload().length == 0) {
             // [MQTT-3.3.1-6] [MQTT-3.3.1-7] [MQTT3-3.3.1-11]
             clear(message.topic(), numberOf(publication));
         } else if (diskFull != null) {
@@ -127,12 +124,22 @@ public final class RetainedStore {
     }
 
     private Heard numberOf(Publication publication) {
-PublishSequence sequence = publication.sequence();
-return sequence == null ? Heard.NOTHING : new Heard(List.of(deduplication.verdicts().takes(sequence, DeduplicationTable.RETAINED)), shard.now()); }
+        PublishSequence sequence = publication.sequence();
+        return sequence == null
+                ? Heard.NOTHING
+                : new Heard(
+                        List.of(
+                                deduplication
+                                        .verdicts()
+                                        .takes(sequence, DeduplicationTable.RETAINED)),
+                        shard.now());
+    }
 
-/** Lets readers see a numbered message that waits for space; false if it will not be stored. */
+    /** Lets readers see a numbered message that waits for space; false if it will not be stored. */
     public boolean showWhileWaiting(Publication publication) {
-        if (isFull(publication.message())) { return false; }
+        if (isFull(publication.message())) {
+            return false;
+        }
         waiting.add(
                 new RetainedRow(publication.message(), publication.qos(), publication.author()));
         return true;

@@ -151,7 +151,7 @@ final class ClusterSetupTest {
                 ClusterSetup.raft(setup.config(), new SyncPolicy.Always())
                         .retention()
                         .fillBytesPerSecond());
-        assertTrue(setup.links().earlierBodyBytesMax() > 64 << 20);
+        assertTrue(setup.links().lossyBytesMax() > 64 << 20);
         assertEquals("carillon", setup.identity().cluster());
         assertEquals(Optional.empty(), setup.tls());
     }
@@ -171,8 +171,7 @@ final class ClusterSetupTest {
                         loop,
                         InstantSource.system(),
                         Optional.empty(),
-                        new CompletableFuture<>(),
-                        _ -> false);
+                        new CompletableFuture<>());
         try {
             LookupPages pages =
                     new LookupPages(member.lookupMap("pages", () -> {}), () -> true, () -> false);

@@ -98,12 +98,7 @@ class FeatureFormatsFuzzTest {
             assertEquals("corrupt budget report", e.getMessage());
             return;
         }
-        BudgetReport own =
-                report.volume() == null
-                        ? new BudgetReport(
-                                new Volume(1, 2, 3, false, Allowance.UNLIMITED), report.shards())
-                        : report;
-        assertEquals(own, BudgetReport.decode(own.encode()));
+        assertEquals(report, BudgetReport.decode(report.encode()));
     }
 
     private static void text(String text) {

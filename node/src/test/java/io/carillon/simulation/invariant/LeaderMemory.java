@@ -1,9 +1,7 @@
 package io.carillon.simulation.invariant;
 
-import java.util.Optional;
 import io.carillon.record.EvictedTotals;
 import io.carillon.record.Rows;
-import io.carillon.record.TakenNumbers;
 import io.carillon.retain.RetainedMessages;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.shard.lifecycle.Sessions;
@@ -22,6 +20,7 @@ import io.carillon.storage.Cursor;
 import io.carillon.storage.Space;
 import io.carillon.storage.StoreView;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -116,7 +115,7 @@ final class LeaderMemory {
                                     row == null ? 0 : (int) Rows.decodeNumber(row));
                         });
         boolean invalid = (boolean) Fields.read(leadership, "deduplication.invalid");
-boolean cleansUp =
+        boolean cleansUp =
                 (int) Fields.read(leadership, "deduplication.ticks")
                         >= DeduplicationTable.STEADY_TICKS;
         Fields.map(leadership, "deduplication.cache")
@@ -128,13 +127,17 @@ boolean cleansUp =
                                             Spaces.ORIGINS,
                                             Keys.origin(
                                                     live.number(), source.session(), source.via()));
-                            // The cache may outlive an expired row, and keeps fences that the log refused.
-if ((row != null || !cleansUp) && !invalid && !String.valueOf(source.via()).startsWith("!fence")) {
+                            // The cache may outlive an expired row, and keeps fences that the log
+                            // refused.
+                            if ((row != null || !cleansUp)
+                                    && !invalid
+                                    && !String.valueOf(source.via()).startsWith("!fence")) {
                                 shard.equal(
                                         "a publisher's sequence number",
                                         taken,
                                         row == null
-                                                ? Optional.empty() : Optional.of(Rows.decodeOrigin(row).taken()));
+                                                ? Optional.empty()
+                                                : Optional.of(Rows.decodeOrigin(row).taken()));
                             }
                         });
     }

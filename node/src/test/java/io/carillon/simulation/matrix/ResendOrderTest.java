@@ -1,14 +1,14 @@
 package io.carillon.simulation.matrix;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.util.concurrent.CompletableFuture;
+
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.Publication;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +29,9 @@ class ResendOrderTest {
         LEADER_TRANSFER,
         LEADER_CRASH,
         /** Only after the later messages. */
-        LATE_PUBLISHER_FAILOVER, LATE_RECONNECT }
+        LATE_PUBLISHER_FAILOVER,
+        LATE_RECONNECT
+    }
 
     private Fixture fixture;
     private ScriptedClient publisher;
@@ -78,28 +80,57 @@ class ResendOrderTest {
     }
 
     @ParameterizedTest
-@CsvSource({"false, MQTT5_QOS1, PERSISTENT_SESSION, DISK_FULL", "false, MQTT5_QOS2, PROTECTED_SESSION, FULL_BY_COUNT", "true, MQTT5_QOS1, PERSISTENT_SESSION, DISK_FULL"})
-void aRejectionThatWasLostWithTheConnectionIsRepeated(boolean clustered, Entry entry, Receiver receiver, Condition condition) {
-run(new Cell(clustered, entry, receiver, condition), Event.LATE_RECONNECT, List.of(0, 1, 2, 5, 6, 7)); }
+    @CsvSource({
+        "false, MQTT5_QOS1, PERSISTENT_SESSION, DISK_FULL",
+        "false, MQTT5_QOS2, PROTECTED_SESSION, FULL_BY_COUNT",
+        "true, MQTT5_QOS1, PERSISTENT_SESSION, DISK_FULL"
+    })
+    void aRejectionThatWasLostWithTheConnectionIsRepeated(
+            boolean clustered, Entry entry, Receiver receiver, Condition condition) {
+        run(
+                new Cell(clustered, entry, receiver, condition),
+                Event.LATE_RECONNECT,
+                List.of(0, 1, 2, 5, 6, 7));
+    }
 
-@Test void aQueueDropsTheLateCopyOfARetainedMessageAndWhatFollowsIt() {
-fixture = new Fixture(new Cell(true, Entry.MQTT5_QOS1, Receiver.PERSISTENT_SESSION, Condition.DISK_FULL), 1);
-ScriptedClient mirror = fixture.client(fixture.id(Fixture.BACKEND, fixture.shard), fixture.home);
-mirror.subscribe("state");
-fixture.awaitIdle(List.of(mirror));
-assertTrue(publishState(2, true));
-assertFalse(publishState(1, true));
-cause(Event.LEADER_TRANSFER);
-assertFalse(publishState(1, false));
-assertTrue(publishState(2, false)); }
+    @Test
+    void aQueueDropsTheLateCopyOfARetainedMessageAndWhatFollowsIt() {
+        fixture =
+                new Fixture(
+                        new Cell(
+                                true,
+                                Entry.MQTT5_QOS1,
+                                Receiver.PERSISTENT_SESSION,
+                                Condition.DISK_FULL),
+                        1);
+        ScriptedClient mirror =
+                fixture.client(fixture.id(Fixture.BACKEND, fixture.shard), fixture.home);
+        mirror.subscribe("state");
+        fixture.awaitIdle(List.of(mirror));
+        assertTrue(publishState(2, true));
+        assertFalse(publishState(1, true));
+        cause(Event.LEADER_TRANSFER);
+        assertFalse(publishState(1, false));
+        assertTrue(publishState(2, false));
+    }
 
-private boolean publishState(long attachment, boolean retain) {
-CompletableFuture<PublishOutcome> outcome = new CompletableFuture<>();
-fixture.nodes.publish(fixture.home, new Publication(fixture.message("state"), QoS.AT_LEAST_ONCE, retain, "device", attachment, null), outcome::complete);
-fixture.await("the message has an outcome", outcome::isDone);
-return outcome.join().isSuccess(); }
+    private boolean publishState(long attachment, boolean retain) {
+        CompletableFuture<PublishOutcome> outcome = new CompletableFuture<>();
+        fixture.nodes.publish(
+                fixture.home,
+                new Publication(
+                        fixture.message("state"),
+                        QoS.AT_LEAST_ONCE,
+                        retain,
+                        "device",
+                        attachment,
+                        null),
+                outcome::complete);
+        fixture.await("the message has an outcome", outcome::isDone);
+        return outcome.join().isSuccess();
+    }
 
-private void run(Cell cell, Event event, List<Integer> expected) {
+    private void run(Cell cell, Event event, List<Integer> expected) {
         fixture = new Fixture(cell, 1);
         ClientSource source = new ClientSource(fixture);
         publisher = source.client;
@@ -128,12 +159,18 @@ private void run(Cell cell, Event event, List<Integer> expected) {
             fixture.nodes.transfer(fixture.homeShard, fixture.subscriberNode);
             fixture.run(1_000);
         }
-        if (event == Event.LATE_RECONNECT) { publisher.goOffline(); backend.stalled = false; fixture.run(1_000); publisher.goOnline(); }
-backend.stalled = false;
+        if (event == Event.LATE_RECONNECT) {
+            publisher.goOffline();
+            backend.stalled = false;
+            fixture.run(1_000);
+            publisher.goOnline();
+        }
+        backend.stalled = false;
         fixture.awaitIdle(List.of(publisher));
         awaitMessages(destination, expected.size());
         destination.received().forEach(each -> assertEquals(expected, each.order()));
-        fixture.bystanders.forEach(each -> assertEquals(cell.isFull() ? ALL : expected, each.received.order()));
+        fixture.bystanders.forEach(
+                each -> assertEquals(cell.isFull() ? ALL : expected, each.received.order()));
         assertEquals(0, fixture.nodes.failures());
     }
 

@@ -34,7 +34,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster side of one process: the real Raft log and links, on the simulated network. */
@@ -169,15 +168,7 @@ final class SimPeer implements ClusterEnvironment, PeerNetwork {
     }
 
     @Override
-    public boolean findsOlderRelease(InetSocketAddress peer) {
-        return false;
-    }
-
-    @Override
-    public Membership join(
-            MemberSettings settings,
-            CompletableFuture<Void> finalized,
-            Predicate<InetAddress> mayRunOlderRelease) {
+    public Membership join(MemberSettings settings, CompletableFuture<Void> finalized) {
         member = new SimMember(this, settings.card(), cluster);
         cluster.membership().add(member);
         return member;

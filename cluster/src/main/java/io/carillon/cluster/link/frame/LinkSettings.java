@@ -8,7 +8,6 @@ package io.carillon.cluster.link.frame;
  * @param congestedBytes from so many of them on {@code PeerLink.congested} is true
  * @param lossyBytesMax lossy messages and calls that wait to be written; above it they are dropped
  * @param bodyBytesMax the largest body
- * @param earlierBodyBytesMax the largest one that a peer of an earlier release is taken to take
  * @param windowBytes what was handed to the {@code PeerHandler} and is not done with; above it
  *     nothing more is read from the peer
  * @param callsMax calls that wait for their answer
@@ -21,7 +20,6 @@ public record LinkSettings(
         long congestedBytes,
         long lossyBytesMax,
         int bodyBytesMax,
-        int earlierBodyBytesMax,
         long windowBytes,
         int callsMax,
         long silenceMillisMax,
@@ -43,8 +41,7 @@ public record LinkSettings(
     /** 64 MiB kept, congested from 8 MiB on, bodies of 16 MiB, gone after 2.1 s. */
     public static final LinkSettings DEFAULTS =
             new LinkSettings(
-                    64L << 20, 8L << 20, 8L << 20, 16 << 20, 16 << 20, 4L << 20, 16_384, 2_100, 50,
-                    2_000);
+                    64L << 20, 8L << 20, 8L << 20, 16 << 20, 4L << 20, 16_384, 2_100, 50, 2_000);
 
     public LinkSettings {
         if (congestedBytes < 1 || keptBytesMax < congestedBytes) {
@@ -65,7 +62,6 @@ public record LinkSettings(
         }
         atLeast("lossyBytesMax", lossyBytesMax, 1);
         atLeast("bodyBytesMax", bodyBytesMax, 1);
-        atLeast("earlierBodyBytesMax", earlierBodyBytesMax, 1);
         atLeast("windowBytes", windowBytes, 1);
         if (bodyBytesMax > BODY_BYTES_LIMIT) {
             throw new IllegalArgumentException(

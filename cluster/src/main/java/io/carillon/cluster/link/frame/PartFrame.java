@@ -64,16 +64,8 @@ public record PartFrame(Frame whole, int from, int to) implements Frame {
         /** What is longer goes in parts of that length: a heartbeat waits for one at most. */
         public static final int PART_BYTES = 1 << 20;
 
-        private final boolean cuts;
         private @Nullable Frame whole;
         private int at;
-
-        /**
-         * @param cuts whether the other end joins parts
-         */
-        public Cutter(boolean cuts) {
-            this.cuts = cuts;
-        }
 
         /** The next part of what was begun, or null. */
         public @Nullable Frame next() {
@@ -92,7 +84,7 @@ public record PartFrame(Frame whole, int from, int to) implements Frame {
 
         /** Takes a frame; returns it, or its first part. */
         public Frame begin(Frame frame) {
-            if (!cuts || frame.lengthBytes() <= PART_BYTES) {
+            if (frame.lengthBytes() <= PART_BYTES) {
                 return frame;
             }
             whole = frame;

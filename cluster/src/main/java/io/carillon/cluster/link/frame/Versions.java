@@ -4,16 +4,8 @@ import java.util.OptionalInt;
 
 /** The versions of the protocol that a node speaks. Two nodes use the highest that both do. */
 public record Versions(int min, int max) {
-    public static final Versions OURS = new Versions(2, 9);
-
-    /** From this version on large frames go in parts, so that any size is taken. */
-    public static final int PARTS = 3;
-
-    /** From this version on a node reads several publications in one message. */
-    public static final int BATCHES = 4;
-
-    /** From this version on nodes exchange health reports. */
-    public static final int HEALTH = 5;
+    /** The minimum is the version of the previous release. */
+    public static final Versions OURS = new Versions(8, 9);
 
     /** The first version whose nodes support a feature level. */
     public static int supporting(int featureLevel) {

@@ -46,7 +46,6 @@ public final class GrpcLinks implements AutoCloseable {
     private final Credentials credentials;
     private final List<PeerLinks> lanes = new ArrayList<>();
     private final GrpcCalls calls;
-    private final ReleaseProbe probe;
     private final Server server;
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -64,7 +63,7 @@ public final class GrpcLinks implements AutoCloseable {
 
         Channels channels = new Channels(threads, credentials, settings);
         this.calls = new GrpcCalls(channels);
-        this.probe = new ReleaseProbe(channels);
+
         for (int lane = 0; lane < ends.size(); lane++) {
             Loop loop = new NettyLoop(threads.get(lane).loop(), "link-" + lane);
             lanes.add(
@@ -172,14 +171,6 @@ public final class GrpcLinks implements AutoCloseable {
 
     public PeerCalls calls() {
         return calls;
-    }
-
-    /**
-     * Whether a node of a release below feature level 3 answers there, with a trusted certificate
-     * if TLS is required. Blocks; never on the loop.
-     */
-    public boolean findsOlderRelease(InetSocketAddress peer) {
-        return probe.findsOlderRelease(peer);
     }
 
     /** The links' certificates, which follow each reload; empty without TLS. */

@@ -16,7 +16,6 @@ import io.carillon.cluster.link.frame.LinkIdentity;
 import io.carillon.cluster.link.frame.LinkSettings;
 import io.carillon.cluster.link.frame.PartFrame;
 import io.carillon.cluster.link.frame.PeerConnection;
-import io.carillon.cluster.link.frame.Versions;
 import io.carillon.cluster.link.message.Answers;
 import io.carillon.cluster.link.peer.FailureDetector;
 import io.carillon.cluster.link.peer.LinkContext;
@@ -59,7 +58,7 @@ public final class InboundConnection implements PeerConnection.Listener {
     private final Consumer<InboundConnection> whenClosed;
     private final PartFrame.Joiner joiner;
     private final Answers answers;
-    private PartFrame.Cutter cutter = new PartFrame.Cutter(false);
+    private PartFrame.Cutter cutter = new PartFrame.Cutter();
     private FailureDetector silence = new FailureDetector(HELLO_BEATS);
     private @Nullable Receiver receiver;
 
@@ -225,11 +224,9 @@ public final class InboundConnection implements PeerConnection.Listener {
             return;
         }
         int version = context.versions().highestCommon(hello.versions()).orElseThrow();
-        boolean joinsParts = version >= Versions.PARTS;
-        cutter = new PartFrame.Cutter(joinsParts);
-        if (!joinsParts) {
-            answers.limit(context.settings().earlierBodyBytesMax());
-        }
+
+        cutter = new PartFrame.Cutter();
+
         Receiver to = receivers.of(hello, newReceiver);
         receiver = to;
         connection.known();

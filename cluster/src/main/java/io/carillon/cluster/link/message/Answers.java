@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Answers of all threads on their way to one connection. */
 @AnyThread
 public final class Answers {
-    private volatile int bodyBytesMax;
+    private final int bodyBytesMax;
     private final Runnable sendSoon;
     private final Queue<Answer> queue = new ConcurrentLinkedQueue<>();
     private final AtomicLong bytes = new AtomicLong();
@@ -27,11 +27,6 @@ public final class Answers {
     public Answers(int bodyBytesMax, Runnable sendSoon) {
         this.bodyBytesMax = bodyBytesMax;
         this.sendSoon = sendSoon;
-    }
-
-    /** The peer takes no larger ones. Before the first. */
-    public void limit(int bytesMax) {
-        bodyBytesMax = bytesMax;
     }
 
     void add(Answer answer) {

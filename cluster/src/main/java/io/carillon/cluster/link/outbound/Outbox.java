@@ -30,7 +30,6 @@ public final class Outbox {
     private final AtomicLong waitingBytes;
     private final AtomicBoolean drainAsked = new AtomicBoolean();
     private volatile boolean up;
-    private volatile int version;
     private volatile boolean closed;
 
     /** No drain is of use: the peer is down, or the wire will say when it is ready. */
@@ -97,11 +96,6 @@ public final class Outbox {
         return up;
     }
 
-    /** The version of the protocol that the peer speaks; 0 while it is down. */
-    public int version() {
-        return up ? version : 0;
-    }
-
     /** Whether a message of any size and class would be taken now. */
     public boolean hasRoom() {
         return up
@@ -159,11 +153,6 @@ public final class Outbox {
     /** Kept messages have left. On the links' loop. */
     void freed(long bytes) {
         keptBytes.addAndGet(-bytes);
-    }
-
-    /** On the links' loop, before the peer is up. */
-    void setVersion(int agreed) {
-        version = agreed;
     }
 
     /** On the links' loop. */

@@ -10,7 +10,6 @@ import io.carillon.cluster.link.message.ReliableMessage;
 import io.carillon.cluster.link.peer.LinkCounters;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,35 +20,25 @@ final class SendQueue {
     private final Outbox outbox;
     private final Calls calls;
     private final LinkCounters counters;
-    private final Consumer<Outgoing> aside;
     private final RetransmitBuffer kept = new RetransmitBuffer();
 
     /** The last frame was all urgent: the next starts with the rest, which must not starve. */
     private boolean othersFirst;
 
-    /**
-     * @param aside told of each message that is too large for the peer and will not be sent
-     */
-    SendQueue(Outbox outbox, Calls calls, LinkCounters counters, Consumer<Outgoing> aside) {
+    SendQueue(Outbox outbox, Calls calls, LinkCounters counters) {
         this.outbox = outbox;
         this.calls = calls;
         this.counters = counters;
-        this.aside = aside;
     }
 
-    /**
-     * A frame of what is there; null if nothing is.
-     *
-     * @param bodyBytesMax the largest body that the peer takes
-     */
-    @Nullable MessagesFrame nextFrame(int bodyBytesMax) {
+    /** A frame of what is there; null if nothing is. */
+    @Nullable MessagesFrame nextFrame() {
         long first = kept.next();
         List<Outgoing> messages = new ArrayList<>();
-        long bytes =
-                othersFirst ? 0 : addUrgent(messages, 0, LinkSettings.FRAME_BYTES, bodyBytesMax);
+        long bytes = othersFirst ? 0 : addUrgent(messages, 0, LinkSettings.FRAME_BYTES);
         othersFirst = bytes >= LinkSettings.FRAME_BYTES;
         Outgoing next;
-        while (bytes < LinkSettings.FRAME_BYTES && (next = next(bodyBytesMax)) != null) {
+        while (bytes < LinkSettings.FRAME_BYTES && (next = next()) != null) {
             boolean overdue =
                     next instanceof Outgoing.Question question && !calls.sending(question.call());
             if (!overdue) {
@@ -57,28 +46,24 @@ final class SendQueue {
                 bytes += next.costBytes();
             }
         }
-        addUrgent(messages, bytes, LinkSettings.FRAME_BYTES, bodyBytesMax);
+        addUrgent(messages, bytes, LinkSettings.FRAME_BYTES);
         return messages.isEmpty() ? null : new MessagesFrame(first, messages);
     }
 
     /** A frame of what passes the large one that is under way; null if nothing does. */
-    @Nullable MessagesFrame passingFrame(int bodyBytesMax) {
+    @Nullable MessagesFrame passingFrame() {
         List<Outgoing> passing = new ArrayList<>();
-        addUrgent(passing, 0, PartFrame.Cutter.PART_BYTES, bodyBytesMax);
+        addUrgent(passing, 0, PartFrame.Cutter.PART_BYTES);
         return passing.isEmpty() ? null : new MessagesFrame(kept.next(), passing);
     }
 
     /** Fills a frame with urgent messages, and returns its size then. */
-    private long addUrgent(List<Outgoing> frame, long frameBytes, int fullBytes, int bodyBytesMax) {
+    private long addUrgent(List<Outgoing> frame, long frameBytes, int fullBytes) {
         long bytes = frameBytes;
         Outgoing next;
         while (bytes < fullBytes && (next = outbox.pollUrgent()) != null) {
-            if (next.body().length > bodyBytesMax) {
-                putAside(next, bodyBytesMax);
-            } else {
-                frame.add(next);
-                bytes += next.costBytes();
-            }
+            frame.add(next);
+            bytes += next.costBytes();
         }
         return bytes;
     }
@@ -135,11 +120,8 @@ final class SendQueue {
         return all;
     }
 
-    private @Nullable Outgoing next(int bodyBytesMax) {
-        Outgoing next;
-        while ((next = poll()) != null && next.body().length > bodyBytesMax) {
-            putAside(next, bodyBytesMax);
-        }
+    private @Nullable Outgoing next() {
+        Outgoing next = poll();
         if (next instanceof ReliableMessage message) {
             kept.sending(message);
         }
@@ -149,19 +131,5 @@ final class SendQueue {
     private @Nullable Outgoing poll() {
         ReliableMessage waiting = kept.poll();
         return waiting == null ? outbox.poll() : waiting;
-    }
-
-    private void putAside(Outgoing message, int bodyBytesMax) {
-        counters.tooLarge.increment();
-        switch (message) {
-            case ReliableMessage _ -> outbox.freed(message.costBytes());
-            case Outgoing.Lossy _ -> {}
-            case Outgoing.Question question ->
-                    calls.fail(
-                            question.call(),
-                            CallFailed.Reason.REFUSED,
-                            "the peer accepts at most " + bodyBytesMax + " bytes");
-        }
-        aside.accept(message);
     }
 }

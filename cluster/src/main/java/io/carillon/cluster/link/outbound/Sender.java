@@ -11,10 +11,8 @@ import io.carillon.cluster.link.frame.Frame;
 import io.carillon.cluster.link.frame.FrameDamaged;
 import io.carillon.cluster.link.frame.LinkIdentity;
 import io.carillon.cluster.link.frame.PartFrame;
-import io.carillon.cluster.link.frame.Versions;
 import io.carillon.cluster.link.message.Call;
 import io.carillon.cluster.link.message.MessagesFrame;
-import io.carillon.cluster.link.message.Outgoing;
 import io.carillon.cluster.link.message.ReliableMessage;
 import io.carillon.cluster.link.peer.HeartbeatPayload;
 import io.carillon.cluster.link.peer.KnownPeer;
@@ -51,17 +49,15 @@ public final class Sender implements OutboundConnection.Owner {
     private final LinkCounters counters;
     private final SendQueue outflow;
     private final Redial redial;
-    private final BodyLimit limit;
 
     private State state = State.WAITING;
     private InetSocketAddress address;
     private long series;
     private @Nullable LinkIdentity known;
     private @Nullable OutboundConnection connection;
-    private PartFrame.Cutter cutter = new PartFrame.Cutter(false);
+    private PartFrame.Cutter cutter = new PartFrame.Cutter();
     private boolean dialled;
     private boolean toldUnreachable;
-    private boolean toldTooLarge;
     private int upBeats;
 
     /** A heartbeat waits for the wire: it goes before all that the wire is too full for. */
@@ -89,8 +85,8 @@ public final class Sender implements OutboundConnection.Owner {
         this.outbox = outbox;
         this.calls = calls;
         this.counters = counters;
-        this.outflow = new SendQueue(outbox, calls, counters, this::putAside);
-        this.limit = new BodyLimit(context.settings());
+        this.outflow = new SendQueue(outbox, calls, counters);
+
         this.redial = new Redial(context.settings(), context.random(), context.loop(), this::dial);
         this.series = context.numbers().incrementAndGet();
     }
@@ -175,17 +171,17 @@ public final class Sender implements OutboundConnection.Owner {
     }
 
     private @Nullable Frame beginFrame() {
-        MessagesFrame frame = outflow.nextFrame(limit.bytesMax());
+        MessagesFrame frame = outflow.nextFrame();
         if (frame == null) {
             return null;
         }
         count(frame);
-        limit.sent(frame);
+
         return cutter.begin(frame);
     }
 
     private void sendPassing(OutboundConnection to) {
-        MessagesFrame frame = outflow.passingFrame(limit.bytesMax());
+        MessagesFrame frame = outflow.passingFrame();
         if (frame != null) {
             count(frame);
             to.send(frame);
@@ -195,21 +191,6 @@ public final class Sender implements OutboundConnection.Owner {
     private void count(MessagesFrame frame) {
         counters.framesOut.increment();
         counters.messagesOut.add(frame.messages());
-    }
-
-    private void putAside(Outgoing message) {
-        if (!toldTooLarge) {
-            toldTooLarge = true;
-            LOG.warn(
-                    "cannot send messages of {} bytes to {}: it runs an earlier release that accepts at most {};"
-                            + " upgrade it, or raise its mqtt.maxPacketSize",
-                    message.body().length,
-                    described(),
-                    limit.bytesMax());
-        }
-        if (!(message instanceof Outgoing.Question)) { // whoever asks is told anyway
-            context.listener().tooLarge(peer, message.kind(), message.body());
-        }
     }
 
     /** The heartbeat of this node. */
@@ -255,7 +236,7 @@ public final class Sender implements OutboundConnection.Owner {
             HeartbeatPayload pulse = context.pulse();
             saidMillis = pulse.nowMillis();
             saidNanos = System.nanoTime();
-            limit.beat();
+
             to.send(ControlCodec.encode(new Beat(saidMillis, pulse.wordFor(peer))));
         }
     }
@@ -327,11 +308,11 @@ public final class Sender implements OutboundConnection.Owner {
             return;
         }
         known = now;
-        boolean joinsParts = welcome.version() >= Versions.PARTS;
-        cutter = new PartFrame.Cutter(joinsParts);
-        limit.connected(joinsParts, !now.equals(before));
+
+        cutter = new PartFrame.Cutter();
+
         outflow.resume(welcome.received(), welcome.done());
-        outbox.setVersion(welcome.version());
+
         up(now);
     }
 
@@ -340,7 +321,7 @@ public final class Sender implements OutboundConnection.Owner {
         upBeats = 0;
         failure = null;
         toldUnreachable = false;
-        toldTooLarge = false;
+
         counters.connects.increment();
         if (connection != null) {
             connection.up();
@@ -372,12 +353,7 @@ public final class Sender implements OutboundConnection.Owner {
         if (wasUp) {
             toldUnreachable = true;
             LOG.warn("lost the connection to {}, reconnecting: {}", described(), reason);
-            if (limit.lost()) {
-                LOG.warn(
-                        "{} closed the connection on a large message; limiting messages to it to {} bytes",
-                        described(),
-                        limit.bytesMax());
-            }
+
             context.listener().down(peer, reason);
         } else if (!toldUnreachable) {
             toldUnreachable = true;

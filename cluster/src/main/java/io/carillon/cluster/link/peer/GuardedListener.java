@@ -26,11 +26,6 @@ public record GuardedListener(PeerListener listener) implements PeerListener {
         guard(peer, () -> listener.returned(peer, messages));
     }
 
-    @Override
-    public void tooLarge(NodeId peer, byte kind, byte[] body) {
-        guard(peer, () -> listener.tooLarge(peer, kind, body));
-    }
-
     private static void guard(NodeId peer, Runnable call) {
         try {
             call.run();

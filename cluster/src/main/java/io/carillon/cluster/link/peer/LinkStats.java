@@ -11,7 +11,7 @@ import io.carillon.timing.Durations;
  * @param bytesIn bytes of frames with messages
  * @param droppedLossy lossy messages that were never sent
  * @param refusedKept kept messages that were not taken, the buffer being full
- * @param tooLarge messages that were put aside, the peer taking none of that size
+ * @param tooLarge messages that exceeded the size limit
  * @param resent kept messages that were sent again after a reconnect
  * @param returned kept messages that were handed back
  * @param connects how often the link came up

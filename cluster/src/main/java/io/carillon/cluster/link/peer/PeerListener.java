@@ -20,7 +20,4 @@ public interface PeerListener {
      * before {@link #up} for the next start, with what was taken while the peer was down.
      */
     void returned(NodeId peer, List<ReliableMessage> messages);
-
-    /** A message was put aside: it is larger than what the peer takes, which has not got it. */
-    void tooLarge(NodeId peer, byte kind, byte[] body);
 }

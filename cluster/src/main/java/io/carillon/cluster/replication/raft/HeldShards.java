@@ -248,14 +248,6 @@ final class HeldShards<R> {
         }
     }
 
-    /** A frame of the shard is larger than what another node takes. */
-    void tooLarge(ShardId shard) {
-        Reconfiguration<R> reconfiguration = open.get(shard);
-        if (reconfiguration != null) {
-            reconfiguration.loop().offer(() -> reconfiguration.current().tooLarge());
-        }
-    }
-
     /** Frames that were not taken. */
     long droppedFrames() {
         return droppedFrames.sum();

@@ -348,14 +348,6 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
     }
 
     /**
-     * A frame of this node's replica is larger than what another node takes. A leader whose entry
-     * therefore can't be committed gives the shard away, to one that does not have it. Any thread.
-     */
-    public void tooLarge(ShardId shard) {
-        held.tooLarge(shard);
-    }
-
-    /**
      * The link to a node has broken: its shards elect a new leader unless they hear from it within
      * two heartbeats. Any thread.
      */

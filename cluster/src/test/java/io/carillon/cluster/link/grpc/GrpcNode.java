@@ -32,16 +32,7 @@ final class GrpcNode implements PeerHandler, PeerListener, AutoCloseable {
     /** Who hangs is noticed after 2 s. */
     static final LinkSettings QUICK =
             new LinkSettings(
-                    4L << 20,
-                    1L << 20,
-                    1L << 20,
-                    2 << 20,
-                    2 << 20,
-                    256L << 10,
-                    1_000,
-                    2_000,
-                    20,
-                    200);
+                    4L << 20, 1L << 20, 1L << 20, 2 << 20, 256L << 10, 1_000, 2_000, 20, 200);
 
     final String name;
     final GrpcLinks grpc;
@@ -151,11 +142,6 @@ final class GrpcNode implements PeerHandler, PeerListener, AutoCloseable {
     public void returned(NodeId peer, List<ReliableMessage> messages) {
         returned.addAndGet(messages.size());
         events.add("returned " + peer);
-    }
-
-    @Override
-    public void tooLarge(NodeId peer, byte kind, byte[] body) {
-        events.add("too large for " + peer);
     }
 
     @Override

@@ -2,20 +2,13 @@ package io.carillon.cluster.link.grpc;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.cluster.link.PeerLink;
-import io.grpc.Metadata;
-import io.grpc.Server;
-import io.grpc.ServerCall;
-import io.grpc.ServerServiceDefinition;
-import io.grpc.netty.NettyServerBuilder;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -196,46 +189,6 @@ class LinkTlsTest {
                 GrpcNode c = node("c", files("c", authority))) {
             link(a, b, lane);
             link(a, c, lane);
-        }
-    }
-
-    @Test
-    void aCurrentOrUnauthenticatedNodeIsNotTakenForAnOlderRelease() throws Exception {
-        try (GrpcNode a = node("a", files("a", authority));
-                GrpcNode current = node("b", files("b", authority));
-                GrpcNode plain = GrpcNode.start("c")) {
-            assertFalse(a.grpc.findsOlderRelease(current.grpc.address()));
-            assertFalse(a.grpc.findsOlderRelease(plain.grpc.address()));
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void onlyALinkServiceWithANodeCertificateIsAnOlderRelease(boolean servesLinks)
-            throws Exception {
-        var service = ServerServiceDefinition.builder(LinkMethod.SERVICE);
-        if (servesLinks) {
-            service.addMethod(
-                    LinkMethod.STREAM,
-                    (call, _) -> {
-                        call.sendHeaders(new Metadata());
-                        return new ServerCall.Listener<>() {};
-                    });
-        }
-        Server server =
-                NettyServerBuilder.forAddress(
-                                new InetSocketAddress("127.0.0.1", 0),
-                                new Credentials(Optional.of(files("b", authority))).server())
-                        .maxConcurrentCallsPerConnection(1)
-                        .addService(service.build())
-                        .build()
-                        .start();
-        try (GrpcNode a = node("a", files("a", authority))) {
-            assertEquals(
-                    servesLinks,
-                    a.grpc.findsOlderRelease(new InetSocketAddress("127.0.0.1", server.getPort())));
-        } finally {
-            server.shutdownNow();
         }
     }
 

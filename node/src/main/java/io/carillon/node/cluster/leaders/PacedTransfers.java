@@ -1,6 +1,5 @@
 package io.carillon.node.cluster.leaders;
 
-import io.carillon.cluster.link.frame.Versions;
 import io.carillon.cluster.link.message.Message;
 import io.carillon.cluster.messaging.PeerMessageType;
 import io.carillon.cluster.ownership.Leaders;
@@ -82,7 +81,6 @@ public final class PacedTransfers implements Transfers {
                 ByteBuffer.allocate(Integer.BYTES).putInt(transfer.shard().number()).array();
         return host.links()
                 .link(transfer.to())
-                .filter(link -> link.version() >= Versions.HEALTH)
                 .map(link -> link.call(PeerMessageType.HEALTH, request, WAIT_MILLIS_MAX))
                 .orElseGet(() -> CompletableFuture.completedFuture(new byte[0]));
     }

@@ -3,7 +3,6 @@ package io.carillon.node.cluster.messaging;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.link.PeerLink;
 import io.carillon.cluster.link.frame.LinkSettings;
-import io.carillon.cluster.link.frame.Versions;
 import io.carillon.cluster.link.message.Delivery;
 import io.carillon.cluster.messaging.PeerMessageType;
 import io.carillon.cluster.messaging.PeerSender;
@@ -134,10 +133,8 @@ public final class TrafficSender implements Peers {
         unflushed.add(to);
         sender.flushAtTurnEnd();
         PeerLink link = sender.link(to);
-        if (link == null
-                || link.version() < Versions.BATCHES
-                || !link.hasRoom()
-                || isLarge(publishing)) {
+        if (link == null || !link.hasRoom() || isLarge(publishing)) {
+
             return false;
         }
         PublishingBatch batch = new PublishingBatch(lastLength, clocks.of(to));

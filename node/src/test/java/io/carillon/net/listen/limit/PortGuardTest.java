@@ -182,9 +182,6 @@ final class PortGuardTest {
 
                     @Override
                     public void returned(NodeId peer, List<ReliableMessage> messages) {}
-
-                    @Override
-                    public void tooLarge(NodeId peer, byte kind, byte[] body) {}
                 };
         Incarnation incarnation = new Incarnation(new DiskId(0, name.hashCode()), 1, 1);
         GrpcLinks links =

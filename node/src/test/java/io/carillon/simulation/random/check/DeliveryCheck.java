@@ -172,7 +172,11 @@ public final class DeliveryCheck {
         boolean unfinalized =
                 message.sentAt < run.resendsOrderedFrom
                         && (resent || !run.timeline.isCalm(message.sentAt, message.acknowledgedAt));
-        boolean unfenced = resent && message.qos == QoS.AT_LEAST_ONCE && message.sentAt < run.retransmissionsOrderedFrom && !run.settings.rejectsByClosing(message.version);
+        boolean unfenced =
+                resent
+                        && message.qos == QoS.AT_LEAST_ONCE
+                        && message.sentAt < run.retransmissionsOrderedFrom
+                        && !run.settings.rejectsByClosing(message.version);
         boolean mayBeRejected =
                 (unfinalized || unfenced)
                         && (run.mayMeetFullQueue(message)

@@ -153,8 +153,9 @@ final class Operations {
                 .thenRun(
                         () -> {
                             finalized = true;
-                            run.retransmissionsOrderedFrom = Math.min(run.retransmissionsOrderedFrom, run.now() + 20_000);
-run.resendsOrderedFrom =
+                            run.retransmissionsOrderedFrom =
+                                    Math.min(run.retransmissionsOrderedFrom, run.now() + 20_000);
+                            run.resendsOrderedFrom =
                                     Math.min(run.resendsOrderedFrom, run.now() + 20_000);
                             run.fullGuaranteesFrom =
                                     Math.min(run.fullGuaranteesFrom, run.now() + 20_000);

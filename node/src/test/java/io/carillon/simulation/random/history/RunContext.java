@@ -83,8 +83,8 @@ public final class RunContext {
     /** A cluster keeps rejected messages in order from feature level 4 on. */
     public long resendsOrderedFrom;
 
-/** The same for MQTT 5.0 clients that have missed a rejection. */
-public long retransmissionsOrderedFrom;
+    /** The same for MQTT 5.0 clients that have missed a rejection. */
+    public long retransmissionsOrderedFrom;
 
     public RunContext(Plan plan, boolean traced) {
         this.plan = plan;
@@ -95,7 +95,7 @@ public long retransmissionsOrderedFrom;
         trace = new Trace(world, traced);
         fullGuaranteesFrom = plan.featureLevel() >= 3 ? 0 : NEVER;
         retransmissionsOrderedFrom = plan.featureLevel() >= 5 || plan.nodes() == 1 ? 0 : NEVER;
-resendsOrderedFrom = plan.featureLevel() >= 4 || plan.nodes() == 1 ? 0 : NEVER;
+        resendsOrderedFrom = plan.featureLevel() >= 4 || plan.nodes() == 1 ? 0 : NEVER;
         if (traced) {
             world.onLog(trace::add);
         }

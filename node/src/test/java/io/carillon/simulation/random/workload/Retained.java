@@ -250,7 +250,6 @@ public final class Retained implements Workload {
                                     && last.stream()
                                             .anyMatch(each -> leaves(each, stored.getFirst())),
                             Check.KNOWN_CONCURRENT_RETAINED)
-                    
                     .require(
                             value.equals(stored.getFirst()),
                             mirror,
@@ -266,7 +265,6 @@ public final class Retained implements Workload {
     private static boolean leaves(Published write, Optional<Published> value) {
         return value.map(write::equals).orElse(write.payloadBytes == 0);
     }
-
 
     @Override
     public void cleanUp() {

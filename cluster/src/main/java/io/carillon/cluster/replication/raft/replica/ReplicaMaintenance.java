@@ -38,11 +38,6 @@ final class ReplicaMaintenance {
     private long comparisons;
     private long trimAtMillis;
 
-    /** Where an entry may be that followers can't take, and since when that is known. */
-    private long tooLargeIndex;
-
-    private long tooLargeAtMillis;
-
     /** The commit index at which a leader with a corrupt store waits, and since when; else -1. */
     private long stalledIndex = -1;
 
@@ -82,7 +77,7 @@ final class ReplicaMaintenance {
         node.unblockElection();
         node.reassure();
         giveAwayIfDiskIsSlow();
-        giveAwayIfTooLarge();
+
         stepDownIfCorruptAndStalled();
         cutIfDue();
         gate.tick();
@@ -128,27 +123,6 @@ final class ReplicaMaintenance {
     /** All copies of the shard are the same. */
     void agreed() {
         comparisons++;
-    }
-
-    /** A follower can't take what it was sent. */
-    void tooLarge() {
-        if (tooLargeIndex <= node.commitIndex()) {
-            tooLargeIndex = node.lastIndex();
-            tooLargeAtMillis = clock.millis();
-        }
-    }
-
-    /** Unless enough others take the entry, a leader that does not have it gets on, and only it. */
-    private void giveAwayIfTooLarge() {
-        if (node.leads()
-                && tooLargeIndex > node.commitIndex()
-                && clock.millis() - tooLargeAtMillis >= settings.timing().electionTimeoutMillis()) {
-            LOG.warn(
-                    "{}: stepping down as leader because a log entry exceeds the size that the other nodes accept",
-                    group);
-            tooLargeIndex = 0;
-            node.stepDown();
-        }
     }
 
     /**

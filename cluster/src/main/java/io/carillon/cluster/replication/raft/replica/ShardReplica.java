@@ -211,11 +211,6 @@ public final class ShardReplica<R> {
         return parts.node().backoffFactor() > 1;
     }
 
-    /** A frame of this replica is larger than what another node takes. */
-    public void tooLarge() {
-        parts.upkeep().tooLarge();
-    }
-
     private void take(GroupMember sender, Message message) {
         switch (message) {
             case Message.Raft raft -> parts.intake().take(raft);
