@@ -100,9 +100,11 @@ record OrderFences(DeduplicationRows rows, boolean clustered) {
 
     /** The destination has rejected the message. */
     void raise(Publication publication, Destination destination) {
-        if (publication.transmission() instanceof Transmission packet) {
+        Transmission packet = publication.transmission();
+        PublishAttempt attempt = publication.attempt();
+        if (packet != null) {
             remember(publication, packet, source(publication, destination.fence()));
-        } else if (publication.attempt() instanceof PublishAttempt attempt) {
+        } else if (attempt != null) {
             raise(publication, destination.fence(), attempt.unmarked());
         }
     }
