@@ -1,5 +1,6 @@
 package io.carillon.check;
 
+import io.carillon.check.endurance.EnduranceMain;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_FOOTER;
 
 import io.carillon.bench.cli.CommandLines;
@@ -100,7 +101,8 @@ public final class CheckMain implements Callable<Integer> {
         CommandLine campaign = CommandLines.create(new CampaignMain(home));
         CommandLine failover = CommandLines.create(new FailoverMain(home));
         CommandLine secured = CommandLines.create(new SecuredMain(home));
-        single.getHelpSectionMap()
+        CommandLine endurance = CommandLines.create(new EnduranceMain(home));
+single.getHelpSectionMap()
                 .put(
                         SECTION_KEY_FOOTER,
                         _ ->
@@ -109,7 +111,8 @@ public final class CheckMain implements Callable<Integer> {
                                         + "\n"
                                         + failover.getUsageMessage()
                                         + "\n"
-                                        + secured.getUsageMessage());
+                                        + secured.getUsageMessage() + "\n" + endurance.getUsageMessage());
+if (EnduranceMain.handles(words)) { return endurance.execute(words.toArray(String[]::new)); }
         if (SecuredMain.handles(words)) {
             return secured.execute(words.toArray(String[]::new));
         }

@@ -20,7 +20,12 @@ public final class Footprint {
 
     /** Bytes of all objects of a Java process that live; it collects its garbage for that. */
     public static long heapBytes(long pid) {
-        String histogram = Commands.run(JCMD.toString(), Long.toString(pid), "GC.class_histogram");
+        return heapBytes(classHistogram(pid)); }
+
+/** The live objects by class, after a full garbage collection. */
+public static String classHistogram(long pid) { return Commands.run(JCMD.toString(), Long.toString(pid), "GC.class_histogram"); }
+
+public static long heapBytes(String histogram) {
         String total = histogram.strip().lines().reduce("", (_, line) -> line);
         String[] words = total.strip().split("\\s+");
         if (words.length == 3 && words[0].equals("Total")) {

@@ -43,7 +43,7 @@ public final class Nodes extends Cluster {
     public record NodeSpec(
             Path program, Path folder, boolean disks, boolean clocks, List<String> settings) {}
 
-    private Nodes(NodeSpec spec, List<String> limits, String heap, String diskSize) {
+    private Nodes(NodeSpec spec, List<String> limits, String heapOptions, String diskSize) {
         super(
                 "bench-" + ProcessHandle.current().pid(),
                 (name, host, membership) -> {
@@ -52,7 +52,7 @@ public final class Nodes extends Cluster {
                         settings.addAll(membership);
                     }
                     settings.addAll(spec.settings());
-                    return createNode(spec, name, host, settings, heap, diskSize);
+                    return createNode(spec, name, host, settings, heapOptions, diskSize);
                 });
         folder = spec.folder();
     }
@@ -62,10 +62,10 @@ public final class Nodes extends Cluster {
             String name,
             Host host,
             List<String> settings,
-            String heap,
+            String heapOptions,
             String diskSize) {
         Path own = spec.folder().resolve(name);
-        String options = System.getenv().getOrDefault("CARILLON_JAVA_OPTS", "-Xmx" + heap);
+        String options = System.getenv().getOrDefault("CARILLON_JAVA_OPTS", heapOptions);
         Launcher launcher =
                 new Launcher(
                         spec.program(),
@@ -94,12 +94,19 @@ public final class Nodes extends Cluster {
         return create(spec, hosts, List.of());
     }
 
-    private static Nodes create(NodeSpec spec, List<Host> hosts, List<String> limits) {
+    /** The same, with a heap that is resident from the start: only native memory can then grow. */
+public static Nodes withFixedHeap(NodeSpec spec, List<Host> hosts, String heap) {
+Directories.delete(spec.folder());
+String options = "-Xms" + heap + " -Xmx" + heap + " -XX:+AlwaysPreTouch";
+return new Nodes(spec, List.of(), options, Disk.SIZE_MAX).closingOnFailure(nodes -> nodes.grow(hosts));
+}
+
+private static Nodes create(NodeSpec spec, List<Host> hosts, List<String> limits) {
         Directories.delete(spec.folder());
         if (spec.clocks()) {
             ClockTrial.run(spec.folder().resolve("clock-trial"));
         }
-        return new Nodes(spec, limits, "1g", Disk.SIZE_MAX)
+        return new Nodes(spec, limits, "-Xmx1g", Disk.SIZE_MAX)
                 .closingOnFailure(nodes -> nodes.grow(hosts));
     }
 
@@ -122,7 +129,7 @@ public final class Nodes extends Cluster {
                         false,
                         List.of());
         Directories.delete(spec.folder());
-        return new Nodes(spec, List.of(), "512m", volume == null ? Disk.SIZE_MAX : volume)
+        return new Nodes(spec, List.of(), "-Xmx512m", volume == null ? Disk.SIZE_MAX : volume)
                 .closingOnFailure(
                         nodes -> {
                             nodes.grow(Loopback.hosts(3));

@@ -62,7 +62,9 @@ public final class AccessAdmin {
                 "auth.passwords.failuresMax=1000000");
     }
 
-    /** Finalizes an upgrade, and returns the new feature level. */
+    public String token() { return token; }
+
+/** Finalizes an upgrade, and returns the new feature level. */
     public int finalizeUpgrade(InetAddress node) {
         for (int attempt = 1; ; attempt++) {
             try {

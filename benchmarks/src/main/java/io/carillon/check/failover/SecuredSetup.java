@@ -18,15 +18,17 @@ import java.util.List;
 import java.util.Map;
 
 /** The certificates, stored users and ACL rules of the secured fleet, with their files. */
-record SecuredSetup(Path directory) {
-    static final int TLS_PORT = 8883;
+public record SecuredSetup(Path directory) {
+    public static final int TLS_PORT = 8883;
 
     private static final String SECRETS = "secrets.csv";
     private static final int ADMIN_SECONDS = 900;
 
-    /** Creates the certificates, and returns the node settings that use them. */
-    List<String> createCertificates(boolean clustered) throws InterruptedException {
-        Path listener = directory.resolve("listener");
+    public Path listenerFiles() { return directory.resolve("listener"); }
+
+/** Creates the certificates, and returns the node settings that use them. */
+    public List<String> createCertificates(boolean clustered) throws InterruptedException {
+        Path listener = listenerFiles();
         TlsFiles.make(listener);
         List<String> settings = new ArrayList<>();
         settings.add("listeners.tls.type=mqtts");
@@ -44,7 +46,7 @@ record SecuredSetup(Path directory) {
     }
 
     /** Stores a user for each client, and denies whatever the fleet does not need. */
-    void createUsers(ClusterNode node, List<String> generators, int devicesEach)
+    public void createUsers(ClusterNode node, Path token, List<String> generators, int devicesEach)
             throws IOException {
         List<String> users = new ArrayList<>(List.of("name,groups"));
         for (String generator : generators) {
@@ -53,25 +55,25 @@ record SecuredSetup(Path directory) {
         }
         Files.write(directory.resolve("users.csv"), users);
         Files.deleteIfExists(directory.resolve(SECRETS));
-        carillonctl(node, "user import users.csv --generate " + SECRETS);
-        carillonctl(node, "acl allow all +/dev/%u/# --group devices");
-        carillonctl(node, "acl allow subscribe +/all --group devices");
-        carillonctl(node, "acl allow all +/dev/# +/all --group backends");
-        carillonctl(node, "access set --anonymous deny --default deny");
+        carillonctl(node, token, "user import users.csv --generate " + SECRETS);
+        carillonctl(node, token, "acl allow all +/dev/%u/# --group devices");
+        carillonctl(node, token, "acl allow subscribe +/all --group devices");
+        carillonctl(node, token, "acl allow all +/dev/# +/all --group backends");
+        carillonctl(node, token, "access set --anonymous deny --default deny");
     }
 
-    private void carillonctl(ClusterNode node, String arguments) {
+    private void carillonctl(ClusterNode node, Path token, String arguments) {
         List<String> command = new ArrayList<>();
         command.add(node.program().toAbsolutePath().resolveSibling("carillonctl").toString());
         command.add("--address=" + node.adminAddress());
-        command.add("--token-file=" + node.dataDir().resolve("admin.token"));
+        command.add("--token-file=" + token);
         command.add("--timeout=" + ADMIN_SECONDS);
         command.addAll(List.of(arguments.split(" ")));
         Commands.runIn(directory, ADMIN_SECONDS, command);
     }
 
     /** Clients skip certificate verification, which would take CPU from the nodes. */
-    ClientSecurity clientSecurity() throws IOException, TransportException {
+    public ClientSecurity clientSecurity() throws IOException, TransportException {
         Map<String, String> secrets = new HashMap<>();
         for (String line : Files.readAllLines(directory.resolve(SECRETS))) {
             String[] cells = line.split(",", 2);

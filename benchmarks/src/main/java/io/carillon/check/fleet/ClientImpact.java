@@ -45,7 +45,10 @@ public final class ClientImpact {
         return rejections;
     }
 
-    public long longestWaitMillis() {
+    /** The number of messages that the percentile covers. */
+public long messages() { return waitMillis.getTotalCount(); }
+
+public long longestWaitMillis() {
         return longestWaitMillis;
     }
 

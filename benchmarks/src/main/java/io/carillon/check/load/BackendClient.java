@@ -13,14 +13,13 @@ import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import java.util.function.Consumer;
 
 /** A client with one QoS 1 subscription, whose traffic is not part of the history. */
-final class BackendClient extends BackgroundClient {
+public final class BackendClient extends BackgroundClient {
     private final String filter;
     private final Consumer<byte[]> payloads;
     private SubscriptionOptions options = SubscriptionOptions.of(QoS.AT_LEAST_ONCE);
     private boolean subscribed;
 
-    BackendClient(
-            LoadContext context,
+    public BackendClient(LoadContext context,
             String id,
             boolean persistent,
             String filter,

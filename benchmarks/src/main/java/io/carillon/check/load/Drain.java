@@ -89,9 +89,7 @@ public final class Drain implements BrokerConnection.Listener {
                         ids.element(),
                         true,
                         0,
-                        null,
-                        null,
-                        null,
+                        null, context.security().userName(ids.element()), context.security().password(ids.element()),
                         ConnectProperties.DEFAULT));
     }
 

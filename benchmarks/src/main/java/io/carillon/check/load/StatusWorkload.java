@@ -12,11 +12,11 @@ import java.util.stream.Stream;
  * to the load's event loop.
  */
 public final class StatusWorkload {
-    private static final int DEVICES = 12;
+    private static final int DEVICES = 36;
     private static final int TICK_MILLIS = 100;
 
     /** The average time between two drops of a device, and between two takeovers. */
-    private static final int TICKS_PER_ACTION = 150;
+    private static final int TICKS_PER_ACTION = 600;
 
     private final LoadContext context;
     private final BackendClient monitor;

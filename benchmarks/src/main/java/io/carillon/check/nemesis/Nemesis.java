@@ -101,7 +101,7 @@ public final class Nemesis {
     }
 
     /** Returns when all of them are over. */
-    void inflict(List<ScheduledFault> scheduledFaults) throws InterruptedException {
+    public void inflict(List<ScheduledFault> scheduledFaults) throws InterruptedException {
         // Its end waits for all of them, also if one has failed.
         try (ExecutorService hands = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Integer>> all = new ArrayList<>();

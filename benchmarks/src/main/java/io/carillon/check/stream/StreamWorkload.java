@@ -58,15 +58,17 @@ public final class StreamWorkload {
     }
 
     /** Call before the first message. Retention removes nothing, so every message is owed. */
-    public void start(long millisMax) throws InterruptedException {
+    public void start(long millisMax) throws InterruptedException { start("3650d", millisMax); }
+
+/** With a short {@code maxAge}, only the persistent reader is owed every message. */
+public void start(String maxAge, long millisMax) throws InterruptedException {
         PutConnectorRequest stream =
                 RetryingAdmin.definition(
                         NAME,
                         Map.of(
                                 "filter",
                                 context.run() + "/#",
-                                "maxAge",
-                                "3650d",
+                                "maxAge", maxAge,
                                 "maxBytes",
                                 "1TiB"));
         admin.retry(
@@ -92,7 +94,9 @@ public final class StreamWorkload {
     /** Adds the fresh reader, and waits for both for as long as they make progress. */
     public void settle(long millisMax) throws InterruptedException {
         context.loop().execute(() -> readers.add(new StreamReader(context, false)));
-        int before;
+        awaitReaders(millisMax); }
+
+public void awaitReaders(long millisMax) throws InterruptedException { int before;
         do {
             before = context.onLoop(this::missing);
         } while (!load.await(() -> missing() == 0, millisMax)

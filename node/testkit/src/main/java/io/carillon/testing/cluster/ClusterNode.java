@@ -249,7 +249,7 @@ public final class ClusterNode implements AutoCloseable {
         return http().get("/metrics", SAMPLE_TIMEOUT_MILLIS).series(prefix);
     }
 
-    private HttpStatus http() {
+    public HttpStatus http() {
         return new HttpStatus(host.address() + ":" + HTTP_PORT);
     }
 
