@@ -84,7 +84,7 @@ final class WrongClockIT {
         try (BrokerProcess broker = BrokerProcess.launch(clock.prefix(), data, List.of())) {
             broker.awaitReady();
             assertTrue(device.connect(broker.address()), "the session has ended");
-            assertEquals(expiresAt, onlyMessage(device).expiresAtMillis(), 60_000);
+            assertEquals(0, (double) (onlyMessage(device).expiresAtMillis() - expiresAt), 60_000);
             device.abort();
         }
     }
