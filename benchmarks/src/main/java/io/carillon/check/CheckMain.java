@@ -1,10 +1,10 @@
 package io.carillon.check;
 
-import io.carillon.check.endurance.EnduranceMain;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_FOOTER;
 
 import io.carillon.bench.cli.CommandLines;
 import io.carillon.check.campaign.CampaignMain;
+import io.carillon.check.endurance.EnduranceMain;
 import io.carillon.check.failover.FailoverMain;
 import io.carillon.check.failover.SecuredMain;
 import io.carillon.check.fleet.FleetOptions;
@@ -102,7 +102,7 @@ public final class CheckMain implements Callable<Integer> {
         CommandLine failover = CommandLines.create(new FailoverMain(home));
         CommandLine secured = CommandLines.create(new SecuredMain(home));
         CommandLine endurance = CommandLines.create(new EnduranceMain(home));
-single.getHelpSectionMap()
+        single.getHelpSectionMap()
                 .put(
                         SECTION_KEY_FOOTER,
                         _ ->
@@ -111,8 +111,12 @@ single.getHelpSectionMap()
                                         + "\n"
                                         + failover.getUsageMessage()
                                         + "\n"
-                                        + secured.getUsageMessage() + "\n" + endurance.getUsageMessage());
-if (EnduranceMain.handles(words)) { return endurance.execute(words.toArray(String[]::new)); }
+                                        + secured.getUsageMessage()
+                                        + "\n"
+                                        + endurance.getUsageMessage());
+        if (EnduranceMain.handles(words)) {
+            return endurance.execute(words.toArray(String[]::new));
+        }
         if (SecuredMain.handles(words)) {
             return secured.execute(words.toArray(String[]::new));
         }

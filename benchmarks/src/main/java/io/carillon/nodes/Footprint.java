@@ -20,18 +20,22 @@ public final class Footprint {
 
     /** Bytes of all objects of a Java process that live; it collects its garbage for that. */
     public static long heapBytes(long pid) {
-        return heapBytes(classHistogram(pid)); }
-
-/** The live objects by class, after a full garbage collection. */
-public static String classHistogram(long pid) { return Commands.run(JCMD.toString(), Long.toString(pid), "GC.class_histogram"); }
-
-public static long heapBytes(String histogram) {
+        String histogram = classHistogram(pid);
         String total = histogram.strip().lines().reduce("", (_, line) -> line);
         String[] words = total.strip().split("\\s+");
         if (words.length == 3 && words[0].equals("Total")) {
             return Long.parseLong(words[2]);
         }
         throw new HarnessException("jcmd tells no total: " + total);
+    }
+
+    /** The live objects by class, after a full garbage collection. */
+    public static String classHistogram(long pid) {
+        return Commands.run(JCMD.toString(), Long.toString(pid), "GC.class_histogram");
+    }
+
+    public static void collectGarbage(long pid) {
+        Commands.run(JCMD.toString(), Long.toString(pid), "GC.run");
     }
 
     /** Bytes of all files of a folder. */

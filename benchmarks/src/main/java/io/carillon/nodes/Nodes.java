@@ -95,13 +95,16 @@ public final class Nodes extends Cluster {
     }
 
     /** The same, with a heap that is resident from the start: only native memory can then grow. */
-public static Nodes withFixedHeap(NodeSpec spec, List<Host> hosts, String heap) {
-Directories.delete(spec.folder());
-String options = "-Xms" + heap + " -Xmx" + heap + " -XX:+AlwaysPreTouch";
-return new Nodes(spec, List.of(), options, Disk.SIZE_MAX).closingOnFailure(nodes -> nodes.grow(hosts));
-}
+    public static Nodes withFixedHeap(NodeSpec spec, List<Host> hosts, String heap) {
+        Directories.delete(spec.folder());
+        // Without a dead ratio, a full collection leaves only live objects.
+        String options =
+                "-Xms" + heap + " -Xmx" + heap + " -XX:+AlwaysPreTouch -XX:MarkSweepDeadRatio=0";
+        return new Nodes(spec, List.of(), options, Disk.SIZE_MAX)
+                .closingOnFailure(nodes -> nodes.grow(hosts));
+    }
 
-private static Nodes create(NodeSpec spec, List<Host> hosts, List<String> limits) {
+    private static Nodes create(NodeSpec spec, List<Host> hosts, List<String> limits) {
         Directories.delete(spec.folder());
         if (spec.clocks()) {
             ClockTrial.run(spec.folder().resolve("clock-trial"));

@@ -1,9 +1,9 @@
 package io.carillon.check;
 
-import io.carillon.check.endurance.EnduranceMain;
 import io.carillon.bench.cli.CommandFacts;
 import io.carillon.bench.cli.CommandLines;
 import io.carillon.check.campaign.CampaignMain;
+import io.carillon.check.endurance.EnduranceMain;
 import io.carillon.check.failover.FailoverMain;
 import io.carillon.check.failover.SecuredMain;
 import io.carillon.check.nemesis.FaultKind;
@@ -36,8 +36,11 @@ final class ReleasedCheckTest {
         facts.addAll(
                 CommandFacts.of(
                         "carillon-check, secured:", CommandLines.create(new SecuredMain(HOME))));
-        facts.addAll(CommandFacts.of("carillon-check, endurance:", CommandLines.create(new EnduranceMain(HOME))));
-for (FaultKind kind : FaultKind.values()) {
+        facts.addAll(
+                CommandFacts.of(
+                        "carillon-check, endurance:",
+                        CommandLines.create(new EnduranceMain(HOME))));
+        for (FaultKind kind : FaultKind.values()) {
             facts.add("carillon-check --faults takes: " + kind.label());
         }
         for (String words : List.of("--help", "--list", "--judge no-file", "--no-such-option")) {

@@ -62,9 +62,11 @@ public final class AccessAdmin {
                 "auth.passwords.failuresMax=1000000");
     }
 
-    public String token() { return token; }
+    public String token() {
+        return token;
+    }
 
-/** Finalizes an upgrade, and returns the new feature level. */
+    /** Finalizes an upgrade, and returns the new feature level. */
     public int finalizeUpgrade(InetAddress node) {
         for (int attempt = 1; ; attempt++) {
             try {

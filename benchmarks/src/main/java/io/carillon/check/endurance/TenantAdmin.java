@@ -1,101 +1,135 @@
 package io.carillon.check.endurance;
 
-import io.carillon.api.v1.PutUserRequest;
-import io.carillon.api.v1.AclRule;
-import java.io.InputStream;
-import java.util.List;
-import java.nio.file.Files;
-import io.carillon.api.v1.UserServiceGrpc;
-import java.util.Deque;
-import java.io.IOException;
-import java.util.HexFormat;
-import io.carillon.api.v1.RemoveUserRequest;
-import io.grpc.StatusRuntimeException;
-import io.carillon.api.v1.DeleteConnectorRequest;
-import java.security.GeneralSecurityException;
-import java.nio.file.Path;
-import io.carillon.api.v1.ConnectorChange;
-import java.util.Map;
-import io.carillon.check.access.RetryingAdmin;
-import io.carillon.api.v1.CertificateBinding;
-import java.util.ArrayDeque;
-import io.carillon.api.v1.BindCertificatesRequest;
-import io.carillon.api.v1.CertificateServiceGrpc;
-import java.util.function.Function;
 import static io.carillon.check.access.RetryingAdmin.connectors;
 import static io.carillon.check.access.RetryingAdmin.timed;
+
+import io.carillon.api.v1.AclRule;
+import io.carillon.api.v1.BindCertificatesRequest;
+import io.carillon.api.v1.CertificateBinding;
+import io.carillon.api.v1.CertificateServiceGrpc;
+import io.carillon.api.v1.ConnectorChange;
+import io.carillon.api.v1.DeleteConnectorRequest;
+import io.carillon.api.v1.PutUserRequest;
+import io.carillon.api.v1.RemoveUserRequest;
+import io.carillon.api.v1.UserServiceGrpc;
+import io.carillon.check.access.RetryingAdmin;
 import io.grpc.Channel;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.cert.CertificateFactory;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 
 /** Creates users and definitions, and deletes them in reverse order. Blocks. */
 final class TenantAdmin {
-private final RetryingAdmin admin;
-private final Deque<Function<Channel, ?>> deletions = new ArrayDeque<>();
+    private final RetryingAdmin admin;
+    private final Deque<Function<Channel, ?>> deletions = new ArrayDeque<>();
 
-TenantAdmin(RetryingAdmin admin) { this.admin = admin; }
+    TenantAdmin(RetryingAdmin admin) {
+        this.admin = admin;
+    }
 
-/** Returns its secret. */
-String createUser(String name, String topics, String... readOnly) throws InterruptedException {
-PutUserRequest user = PutUserRequest.newBuilder().setName(name).setGenerateSecret(true)
-.addRules(AclRule.newBuilder().setAllow("publish").addTopics(topics))
-.addRules(AclRule.newBuilder().setAllow("subscribe").addTopics(topics).addAllTopics(List.of(readOnly))).build();
-RemoveUserRequest removal = RemoveUserRequest.newBuilder().setName(name).build();
-deletions.push(channel -> timed(UserServiceGrpc.newBlockingStub(channel)).removeUser(removal));
-return admin.retry(channel -> timed(UserServiceGrpc.newBlockingStub(channel)).putUser(user), _ -> true).getSecret();
-}
+    /** Returns its secret. */
+    String createUser(String name, String topics, String... readOnly) throws InterruptedException {
+        PutUserRequest user =
+                PutUserRequest.newBuilder()
+                        .setName(name)
+                        .setGenerateSecret(true)
+                        .addRules(AclRule.newBuilder().setAllow("publish").addTopics(topics))
+                        .addRules(
+                                AclRule.newBuilder()
+                                        .setAllow("subscribe")
+                                        .addTopics(topics)
+                                        .addAllTopics(List.of(readOnly)))
+                        .build();
+        RemoveUserRequest removal = RemoveUserRequest.newBuilder().setName(name).build();
+        deletions.push(
+                channel -> timed(UserServiceGrpc.newBlockingStub(channel)).removeUser(removal));
+        return admin.retry(
+                        channel -> timed(UserServiceGrpc.newBlockingStub(channel)).putUser(user),
+                        _ -> true)
+                .getSecret();
+    }
 
-/** The binding is deleted with its user. */
-void bind(String user, Path certificate) throws IOException, InterruptedException {
-BindCertificatesRequest request = BindCertificatesRequest.newBuilder().addBindings(CertificateBinding.newBuilder().setUser(user).setFingerprint(fingerprint(certificate))).build();
-admin.retry(channel -> timed(CertificateServiceGrpc.newBlockingStub(channel)).bindCertificates(request), _ -> true);
-}
+    /** The binding is deleted with its user. */
+    void bind(String user, Path certificate) throws IOException, InterruptedException {
+        BindCertificatesRequest request =
+                BindCertificatesRequest.newBuilder()
+                        .addBindings(
+                                CertificateBinding.newBuilder()
+                                        .setUser(user)
+                                        .setFingerprint(fingerprint(certificate)))
+                        .build();
+        admin.retry(
+                channel ->
+                        timed(CertificateServiceGrpc.newBlockingStub(channel))
+                                .bindCertificates(request),
+                _ -> true);
+    }
 
-private static String fingerprint(Path certificate) throws IOException {
-try (InputStream pem = Files.newInputStream(certificate)) {
-byte[] der = CertificateFactory.getInstance("X.509").generateCertificate(pem).getEncoded();
-return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(der));
-} catch (GeneralSecurityException e) {
-throw new IOException("cannot read " + certificate, e);
-}
-}
+    private static String fingerprint(Path certificate) throws IOException {
+        try (InputStream pem = Files.newInputStream(certificate)) {
+            byte[] der =
+                    CertificateFactory.getInstance("X.509").generateCertificate(pem).getEncoded();
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(der));
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot read " + certificate, e);
+        }
+    }
 
-void createStream(String name, Map<String, Object> keys) throws InterruptedException {
-put(channel -> connectors(channel).putStream(RetryingAdmin.definition(name, keys)));
-deletions.push(channel -> connectors(channel).deleteStream(forced(name)));
-}
+    void createStream(String name, Map<String, Object> keys) throws InterruptedException {
+        put(channel -> connectors(channel).putStream(RetryingAdmin.definition(name, keys)));
+        deletions.push(channel -> connectors(channel).deleteStream(forced(name)));
+    }
 
-void createWorkQueue(String name, Map<String, Object> keys) throws InterruptedException {
-put(channel -> connectors(channel).putWorkQueue(RetryingAdmin.definition(name, keys)));
-deletions.push(channel -> connectors(channel).deleteWorkQueue(forced(name)));
-}
+    void createWorkQueue(String name, Map<String, Object> keys) throws InterruptedException {
+        put(channel -> connectors(channel).putWorkQueue(RetryingAdmin.definition(name, keys)));
+        deletions.push(channel -> connectors(channel).deleteWorkQueue(forced(name)));
+    }
 
-void createSink(String name, Map<String, Object> keys) throws InterruptedException {
-put(channel -> connectors(channel).putSink(RetryingAdmin.definition(name, keys)));
-deletions.push(channel -> connectors(channel).deleteSink(forced(name)));
-}
+    void createSink(String name, Map<String, Object> keys) throws InterruptedException {
+        put(channel -> connectors(channel).putSink(RetryingAdmin.definition(name, keys)));
+        deletions.push(channel -> connectors(channel).deleteSink(forced(name)));
+    }
 
-void createBridge(String name, Map<String, Object> keys) throws InterruptedException {
-put(channel -> connectors(channel).putBridge(RetryingAdmin.definition(name, keys)));
-deletions.push(channel -> connectors(channel).deleteBridge(forced(name)));
-}
+    void createBridge(String name, Map<String, Object> keys) throws InterruptedException {
+        put(channel -> connectors(channel).putBridge(RetryingAdmin.definition(name, keys)));
+        deletions.push(channel -> connectors(channel).deleteBridge(forced(name)));
+    }
 
-private void put(Function<Channel, ConnectorChange> request) throws InterruptedException {
-admin.retry(request, change -> change.getPendingNodesCount() == 0);
-}
+    private void put(Function<Channel, ConnectorChange> request) throws InterruptedException {
+        admin.retry(request, change -> change.getPendingNodesCount() == 0);
+    }
 
-private static DeleteConnectorRequest forced(String name) { return DeleteConnectorRequest.newBuilder().setName(name).setForce(true).build(); }
+    private static DeleteConnectorRequest forced(String name) {
+        return DeleteConnectorRequest.newBuilder().setName(name).setForce(true).build();
+    }
 
-void deleteAll() throws InterruptedException {
-for (Function<Channel, ?> deletion : deletions) { admin.retry(channel -> delete(deletion, channel), _ -> true); }
-}
+    void deleteAll() throws InterruptedException {
+        for (Function<Channel, ?> deletion : deletions) {
+            admin.retry(channel -> delete(deletion, channel), _ -> true);
+        }
+    }
 
-private static Object delete(Function<Channel, ?> deletion, Channel channel) {
-try { return deletion.apply(channel); } catch (StatusRuntimeException e) {
-// An earlier attempt that timed out may have succeeded.
-if (e.getStatus().getCode() != Status.Code.NOT_FOUND) { throw e; }
-return e.getStatus();
-}
-}
+    private static Object delete(Function<Channel, ?> deletion, Channel channel) {
+        try {
+            return deletion.apply(channel);
+        } catch (StatusRuntimeException e) {
+            // An earlier attempt that timed out may have succeeded.
+            if (e.getStatus().getCode() != Status.Code.NOT_FOUND) {
+                throw e;
+            }
+            return e.getStatus();
+        }
+    }
 }

@@ -1,7 +1,7 @@
 package io.carillon.check.endurance;
 
-import java.util.List;
 import io.carillon.bench.picture.Shape.Point;
+import java.util.List;
 
 /**
  * The samples of one gauge and source, by minute.
@@ -9,16 +9,19 @@ import io.carillon.bench.picture.Shape.Point;
  * @param judged false if restarts reset the value
  */
 record Trend(Gauge gauge, String source, boolean judged, List<Point> points) {
-static final int QUARTERS = 4;
+    static final int QUARTERS = 4;
 
-/** Of the quarter 1 to 4. A median ignores the spikes of faults and compactions. */
-double median(int quarter) {
-int from = points.size() * (quarter - 1) / QUARTERS;
-int to = Math.max(from + 1, points.size() * quarter / QUARTERS);
-double[] sorted = points.subList(from, to).stream().mapToDouble(Point::y).sorted().toArray();
-return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
-}
+    /** Of the quarter 1 to 4. A median ignores the spikes of faults and compactions. */
+    double median(int quarter) {
+        int from = points.size() * (quarter - 1) / QUARTERS;
+        int to = Math.max(from + 1, points.size() * quarter / QUARTERS);
+        double[] sorted =
+                points.subList(from, to).stream().mapToDouble(Point::y).sorted().toArray();
+        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+    }
 
-/** The first half of the run is for caches and logs to reach their limits. */
-boolean grows() { return judged && median(4) - median(3) > gauge.noise(median(3)); }
+    /** The first half of the run is for caches and logs to reach their limits. */
+    boolean grows() {
+        return judged && median(4) - median(3) > gauge.noise(median(3));
+    }
 }

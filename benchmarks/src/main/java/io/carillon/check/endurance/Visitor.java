@@ -1,69 +1,102 @@
 package io.carillon.check.endurance;
 
-import io.carillon.check.load.BrokerConnection;
-import io.carillon.mqtt.packet.Connack;
-import io.carillon.mqtt.packet.ConnectProperties;
-import io.carillon.mqtt.packet.Connect;
-import io.carillon.mqtt.packet.Will;
-import io.carillon.mqtt.packet.SubscriptionOptions;
-import io.carillon.mqtt.packet.Puback;
-import io.carillon.mqtt.packet.Publish;
-import io.carillon.mqtt.packet.MessageProperties;
-import io.carillon.mqtt.packet.Packet;
-import io.carillon.mqtt.packet.Subscribe;
-import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.Topic;
-import io.carillon.mqtt.packet.Message;
-import io.carillon.mqtt.packet.MqttVersion;
-import io.carillon.check.load.LoadContext;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** A client that connects once. Its session, its queued will and its retained message then expire. */
+import io.carillon.check.load.BrokerConnection;
+import io.carillon.check.load.LoadContext;
+import io.carillon.mqtt.packet.Connack;
+import io.carillon.mqtt.packet.Connect;
+import io.carillon.mqtt.packet.ConnectProperties;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MessageProperties;
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Puback;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Subscribe;
+import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.Will;
+
+/**
+ * A client that connects once. Its session, its queued will and its retained message then expire.
+ */
 final class Visitor implements BrokerConnection.Listener {
-private static final int STAY_MILLIS = 5_000;
-private static final int EXPIRY_SECONDS = 120;
+    private static final int STAY_MILLIS = 5_000;
+    private static final int EXPIRY_SECONDS = 120;
 
-private final LoadContext context;
-private final String tenant;
-private final String id;
-private final String user;
-private final Runnable onAcknowledged;
-private int unacknowledged;
+    private final LoadContext context;
+    private final String tenant;
+    private final String id;
+    private final String user;
+    private final Runnable onAcknowledged;
+    private int unacknowledged;
 
-/** The client ID is also its topic level and its payload. */
-Visitor(LoadContext context, String tenant, String id, String user, Runnable onAcknowledged) {
-this.context = context; this.tenant = tenant; this.id = id; this.user = user; this.onAcknowledged = onAcknowledged;
-}
+    /** The client ID is also its topic level and its payload. */
+    Visitor(LoadContext context, String tenant, String id, String user, Runnable onAcknowledged) {
+        this.context = context;
+        this.tenant = tenant;
+        this.id = id;
+        this.user = user;
+        this.onAcknowledged = onAcknowledged;
+    }
 
-@Override
-public void opened(BrokerConnection connection) {
-Will will = new Will(message(tenant + "/will/", Message.NEVER), QoS.AT_LEAST_ONCE, false, 0, -1);
-connection.send(new Connect(MqttVersion.V5, id, true, 0, will, context.security().userName(user), context.security().password(user), ConnectProperties.expiringAfter(EXPIRY_SECONDS)));
-context.schedule(STAY_MILLIS, connection::close);
-}
+    @Override
+    public void opened(BrokerConnection connection) {
+        Will will =
+                new Will(
+                        message(tenant + "/will/", Message.NEVER), QoS.AT_LEAST_ONCE, false, 0, -1);
+        connection.send(
+                new Connect(
+                        MqttVersion.V5,
+                        id,
+                        true,
+                        0,
+                        will,
+                        context.security().userName(user),
+                        context.security().password(user),
+                        ConnectProperties.expiringAfter(EXPIRY_SECONDS)));
+        context.schedule(STAY_MILLIS, connection::close);
+    }
 
-@Override
-public void received(BrokerConnection connection, Packet packet) {
-if (packet instanceof Connack connack && !connack.reason().isError()) {
-publish(connection, message(tenant + "/data/", Message.NEVER), false);
-publish(connection, message("$delayed/5/" + tenant + "/delayed/", Message.NEVER), false);
-publish(connection, message(tenant + "/state/", System.currentTimeMillis() + 1_000L * EXPIRY_SECONDS), true);
-connection.send(Subscribe.of(unacknowledged + 1, tenant + "/will/" + id + "/#", SubscriptionOptions.of(QoS.AT_LEAST_ONCE)));
-} else if (packet instanceof Puback ack && !ack.reason().isError() && --unacknowledged == 0) {
-onAcknowledged.run();
-}
-}
+    @Override
+    public void received(BrokerConnection connection, Packet packet) {
+        if (packet instanceof Connack connack && !connack.reason().isError()) {
+            publish(connection, message(tenant + "/data/", Message.NEVER), false);
+            publish(
+                    connection,
+                    message("$delayed/5/" + tenant + "/delayed/", Message.NEVER),
+                    false);
+            publish(
+                    connection,
+                    message(
+                            tenant + "/state/",
+                            System.currentTimeMillis() + 1_000L * EXPIRY_SECONDS),
+                    true);
+            connection.send(
+                    Subscribe.of(
+                            unacknowledged + 1,
+                            tenant + "/will/" + id + "/#",
+                            SubscriptionOptions.of(QoS.AT_LEAST_ONCE)));
+        } else if (packet instanceof Puback ack
+                && !ack.reason().isError()
+                && --unacknowledged == 0) {
+            onAcknowledged.run();
+        }
+    }
 
-private void publish(BrokerConnection connection, Message message, boolean retain) {
-connection.send(new Publish(message, QoS.AT_LEAST_ONCE, retain, false, ++unacknowledged));
-}
+    private void publish(BrokerConnection connection, Message message, boolean retain) {
+        connection.send(new Publish(message, QoS.AT_LEAST_ONCE, retain, false, ++unacknowledged));
+    }
 
-private Message message(String prefix, long expiresAtMillis) {
-return new Message(Topic.of(prefix + id), id.getBytes(UTF_8), MessageProperties.NONE, expiresAtMillis);
-}
+    private Message message(String prefix, long expiresAtMillis) {
+        return new Message(
+                Topic.of(prefix + id), id.getBytes(UTF_8), MessageProperties.NONE, expiresAtMillis);
+    }
 
-@Override
-public void closed(BrokerConnection connection) {
-// It never returns.
-}
+    @Override
+    public void closed(BrokerConnection connection) {
+        // It never returns.
+    }
 }

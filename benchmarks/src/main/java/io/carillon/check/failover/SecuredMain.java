@@ -127,7 +127,11 @@ public final class SecuredMain implements Callable<Integer> {
             FailoverRun.log("starting " + nodes);
             nodes.start();
             FailoverRun.log("importing users; the nodes' process IDs are " + nodes.pids());
-            setup.createUsers(nodes.node(0), nodes.node(0).dataDir().resolve("admin.token"), names, part.devices());
+            setup.createUsers(
+                    nodes.node(0),
+                    nodes.node(0).dataDir().resolve("admin.token"),
+                    names,
+                    part.devices());
             for (String name : names) {
                 generators.start(
                         name, FleetGenerator.command(name, setup, addresses, part, settleSeconds));

@@ -24,9 +24,11 @@ public record SecuredSetup(Path directory) {
     private static final String SECRETS = "secrets.csv";
     private static final int ADMIN_SECONDS = 900;
 
-    public Path listenerFiles() { return directory.resolve("listener"); }
+    public Path listenerFiles() {
+        return directory.resolve("listener");
+    }
 
-/** Creates the certificates, and returns the node settings that use them. */
+    /** Creates the certificates, and returns the node settings that use them. */
     public List<String> createCertificates(boolean clustered) throws InterruptedException {
         Path listener = listenerFiles();
         TlsFiles.make(listener);

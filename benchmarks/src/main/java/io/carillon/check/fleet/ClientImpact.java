@@ -46,9 +46,11 @@ public final class ClientImpact {
     }
 
     /** The number of messages that the percentile covers. */
-public long messages() { return waitMillis.getTotalCount(); }
+    public long messages() {
+        return waitMillis.getTotalCount();
+    }
 
-public long longestWaitMillis() {
+    public long longestWaitMillis() {
         return longestWaitMillis;
     }
 

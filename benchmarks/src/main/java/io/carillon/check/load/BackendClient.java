@@ -19,7 +19,8 @@ public final class BackendClient extends BackgroundClient {
     private SubscriptionOptions options = SubscriptionOptions.of(QoS.AT_LEAST_ONCE);
     private boolean subscribed;
 
-    public BackendClient(LoadContext context,
+    public BackendClient(
+            LoadContext context,
             String id,
             boolean persistent,
             String filter,

@@ -34,8 +34,8 @@ public abstract class BackgroundClient implements BrokerConnection.Listener {
         this.id = id;
         this.version = version;
         this.persistent = persistent;
-this.user = context.security().userName(id);
-this.password = context.security().password(id);
+        this.user = context.security().userName(id);
+        this.password = context.security().password(id);
     }
 
     /** Handles the packets of the current connection, beginning with its successful CONNACK. */

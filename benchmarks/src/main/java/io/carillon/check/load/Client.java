@@ -205,7 +205,9 @@ final class Client implements BrokerConnection.Listener {
                         plan.id(),
                         clean,
                         0,
-                        plan.will() ? will(connection) : null, context.security().userName(plan.id()), context.security().password(plan.id()),
+                        plan.will() ? will(connection) : null,
+                        context.security().userName(plan.id()),
+                        context.security().password(plan.id()),
                         new ConnectProperties(
                                 plan.durable() ? SESSION_EXPIRY_SECONDS : 0,
                                 Exchange.RECEIVE_MAX,

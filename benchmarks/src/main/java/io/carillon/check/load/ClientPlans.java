@@ -56,12 +56,17 @@ public final class ClientPlans {
     }
 
     /** The same without the pairs, whose backlog grows for as long as the run lasts. */
-public static List<ClientPlan> withoutBacklog(String run, double perSecond) {
-// The pairs would send half of the messages.
-return of(run, 2 * perSecond, true).stream().filter(plan -> !plan.behaviour().sleeps() && !plan.id().startsWith(run + "-partner-")).toList();
-}
+    public static List<ClientPlan> withoutBacklog(String run, double perSecond) {
+        // The pairs would send half of the messages.
+        return of(run, 2 * perSecond, true).stream()
+                .filter(
+                        plan ->
+                                !plan.behaviour().sleeps()
+                                        && !plan.id().startsWith(run + "-partner-"))
+                .toList();
+    }
 
-private void subscribers() {
+    private void subscribers() {
         for (int group = 0; group < GROUPS; group++) {
             WantedSubscription twice =
                     new WantedSubscription(Topics.plainAll(run, group), QoS.EXACTLY_ONCE);

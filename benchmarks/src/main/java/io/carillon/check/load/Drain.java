@@ -89,7 +89,9 @@ public final class Drain implements BrokerConnection.Listener {
                         ids.element(),
                         true,
                         0,
-                        null, context.security().userName(ids.element()), context.security().password(ids.element()),
+                        null,
+                        context.security().userName(ids.element()),
+                        context.security().password(ids.element()),
                         ConnectProperties.DEFAULT));
     }
 

@@ -80,7 +80,14 @@ public final class RetainedProbe implements BrokerConnection.Listener {
         String id = context.run() + "-witness-" + node;
         connection.send(
                 new Connect(
-                        MqttVersion.V5, id, true, 0, null, context.security().userName(id), context.security().password(id), ConnectProperties.DEFAULT));
+                        MqttVersion.V5,
+                        id,
+                        true,
+                        0,
+                        null,
+                        context.security().userName(id),
+                        context.security().password(id),
+                        ConnectProperties.DEFAULT));
     }
 
     @Override

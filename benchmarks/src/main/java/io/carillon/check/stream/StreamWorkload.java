@@ -58,17 +58,20 @@ public final class StreamWorkload {
     }
 
     /** Call before the first message. Retention removes nothing, so every message is owed. */
-    public void start(long millisMax) throws InterruptedException { start("3650d", millisMax); }
+    public void start(long millisMax) throws InterruptedException {
+        start("3650d", millisMax);
+    }
 
-/** With a short {@code maxAge}, only the persistent reader is owed every message. */
-public void start(String maxAge, long millisMax) throws InterruptedException {
+    /** With a short {@code maxAge}, only the persistent reader is owed every message. */
+    public void start(String maxAge, long millisMax) throws InterruptedException {
         PutConnectorRequest stream =
                 RetryingAdmin.definition(
                         NAME,
                         Map.of(
                                 "filter",
                                 context.run() + "/#",
-                                "maxAge", maxAge,
+                                "maxAge",
+                                maxAge,
                                 "maxBytes",
                                 "1TiB"));
         admin.retry(
@@ -94,9 +97,11 @@ public void start(String maxAge, long millisMax) throws InterruptedException {
     /** Adds the fresh reader, and waits for both for as long as they make progress. */
     public void settle(long millisMax) throws InterruptedException {
         context.loop().execute(() -> readers.add(new StreamReader(context, false)));
-        awaitReaders(millisMax); }
+        awaitReaders(millisMax);
+    }
 
-public void awaitReaders(long millisMax) throws InterruptedException { int before;
+    public void awaitReaders(long millisMax) throws InterruptedException {
+        int before;
         do {
             before = context.onLoop(this::missing);
         } while (!load.await(() -> missing() == 0, millisMax)
