@@ -36,6 +36,7 @@ public final class OutboxSender {
     private @Nullable HeldBatch held;
     private @Nullable Qos0Bypass bypass;
     private @Nullable Qos0Reserve reserve;
+    private @Nullable UnsentWills wills;
 
     /** Withheld messages that have a packet identifier, but were not sent under it yet. */
     private Set<Long> unsent = Set.of();
@@ -138,6 +139,27 @@ public final class OutboxSender {
         return bypass != null && bypass.follow(packet);
     }
 
+    public void queuedWill(String clientId, long seq) {
+        if (wills == null) {
+            wills = new UnsentWills();
+        }
+        wills.add(clientId, seq);
+    }
+
+    public @Nullable UnsentWills unsentWills() {
+        return wills;
+    }
+
+    private void releaseBehindWills(Effects effects) {
+        if (wills != null
+                && held == null
+                && !paused
+                && !holdsQos0()
+                && wills.release(ready.nextSeq(), effects::send)) {
+            wills = null;
+        }
+    }
+
     /** Whether a QoS 0 message may be sent although the connection is congested. */
     public boolean takeReserve(Message message) {
         if (reserve == null) {
@@ -202,6 +224,7 @@ public final class OutboxSender {
             held.byPacketId.values().forEach(effects::send);
             held = null;
         }
+        releaseBehindWills(effects);
         // [MQTT-3.3.4-9] [MQTT-4.9.0-2]: never more in flight than the client's receive maximum.
         while (!paused
                 && (held == null || !held.isFull())
@@ -222,6 +245,7 @@ public final class OutboxSender {
             }
             ready.removeFirst();
             send(next, packetId, nowMillis, effects);
+            releaseBehindWills(effects);
         }
     }
 

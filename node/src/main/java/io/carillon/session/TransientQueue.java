@@ -12,6 +12,7 @@ final class TransientQueue {
     private final QueueAccount account;
     private @Nullable ArrayDeque<Delivery> waiting;
     private long bytes;
+    private long polled;
 
     TransientQueue(QueueLimits limits, DropListener drops, QueueAccount account) {
         this.account = account;
@@ -25,6 +26,10 @@ final class TransientQueue {
 
     int size() {
         return waiting == null ? 0 : waiting.size();
+    }
+
+    long polled() {
+        return polled;
     }
 
     long bytes() {
@@ -48,6 +53,7 @@ final class TransientQueue {
     @Nullable Delivery poll() {
         Delivery first = waiting == null ? null : waiting.poll();
         if (first != null) {
+            polled++;
             bytes -= first.message().bytes();
             account.removed(first.message(), size() == 0);
         }

@@ -260,6 +260,11 @@ public final class TransientSession {
         }
     }
 
+    /** The position of the first waiting message among all that ever waited. */
+    public long position() {
+        return outbox.polled();
+    }
+
     /** Messages that wait to be sent for the first time. */
     public int waiting() {
         return outbox.size();

@@ -152,7 +152,7 @@ final class Leadership {
     }
 
     private void rollCalled() {
-        sessions.connections().rollCalled();
+        sessions.connections().reviewClosing();
     }
 
     /** Wills and expiries begin: all shards' subscriptions are in the trie by now. */
@@ -272,6 +272,8 @@ final class Leadership {
     }
 
     void afterWills(Runnable task) {
+        context.whileLed(sessions.connections()::reviewClosing); // their clients are already back
+
         sessions.willWindow().whenOpen(task);
     }
 

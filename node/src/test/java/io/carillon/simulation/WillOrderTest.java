@@ -57,6 +57,28 @@ class WillOrderTest {
         assertEquals(List.of(ONLINE), dashboard(leader).numbers);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyTheQos0MessagesOfItsClientWaitForAWillBehindAFullWindow(boolean clean) {
+        start(Map.of());
+        ScriptedDevice dashboard =
+                new ScriptedDevice(
+                                bed.world(), bed.machine(dashboardNode), "dashboard", clean, 0, 1)
+                        .subscribe();
+        ScriptedDevice other =
+                new ScriptedDevice(bed.world(), bed.machine(deviceNode), "other", true, 0, 1);
+        dashboard.acknowledges = false;
+        other.publish("t", QoS.AT_LEAST_ONCE, false, 4, 7);
+        device(deviceNode, true, 0);
+        device(deviceNode, true, 0).publish("t", QoS.AT_MOST_ONCE, true, 4, ONLINE);
+        bed.step(500);
+        other.publish("t", QoS.AT_MOST_ONCE, false, 4, 8);
+        bed.step(500);
+        dashboard.acknowledgeAll();
+        bed.step(500);
+        assertEquals(List.of(7, 8, OFFLINE, ONLINE), dashboard.numbers);
+    }
+
     @Test
     void aNewLeaderPublishesTheDueWillBeforeItAcceptsTheNextConnection() {
         start(Map.of());

@@ -327,9 +327,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
     public void attached(Attached attached) {
         NegotiatedOptions agreed = Objects.requireNonNull(negotiated);
         Accepted verdict = Objects.requireNonNull(accepted);
-        if (!connection.channel().isOpen()) { // its inactive event may still be queued
-            connection.lost("the client closed the connection");
-        }
+        noticeClose();
         if (connection.isClosed()) {
             // The client never heard of it: its will is not published.
             broker.sessions()
@@ -381,7 +379,13 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
         return connection.hasPendingPublish() || connection.hasPendingDisconnect() && leftAtOnce;
     }
 
-    /** At most how long ago the client connected. */
+    /** Whether a client that has left never meant to wait for its CONNACK. */
+boolean isFireAndForget() { noticeClose(); return connection.hasPendingDisconnect() || leftAtOnce && acceptDelayMillis == 0 && connection.hasPendingPublish(); }
+
+private void noticeClose() { if (!connection.channel().isOpen()) { // the inactive event may still be queued
+connection.lost("the client closed the connection"); } }
+
+/** At most how long ago the client connected. */
     long ageMillis() {
         return acceptDelayMillis + TimeUnit.NANOSECONDS.toMillis(nowNanos() - openedNanos);
     }
@@ -391,9 +395,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
      * messages behind.
      */
     boolean publishWithoutSession() {
-        if (!connection.channel().isOpen()) { // its inactive event may still be queued
-            connection.lost("the client closed the connection");
-        }
+        noticeClose();
         if (!connection.hasPendingPublish()
                 || !connection.isClientGone() && !connection.hasPendingDisconnect()) {
             return false;
@@ -404,7 +406,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                         broker,
                         Objects.requireNonNull(negotiated),
                         Objects.requireNonNull(accepted).identity(),
-                        connection.hasPendingDisconnect() || leftAtOnce && acceptDelayMillis == 0)
+                        isFireAndForget())
                 .start();
         return true;
     }

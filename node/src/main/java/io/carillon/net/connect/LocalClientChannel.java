@@ -148,7 +148,7 @@ final class LocalClientChannel implements ClientChannel {
             return new Liveness.Waiting();
         }
         ConnectFlow flow = connecting;
-        return flow != null && connection.hasPendingDisconnect()
+        return flow != null && flow.isFireAndForget()
                 ? new Liveness.Finished(
                         flow.ageMillis(),
                         connection.hasPendingPublish(),

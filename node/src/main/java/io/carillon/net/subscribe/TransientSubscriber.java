@@ -22,12 +22,14 @@ import io.carillon.session.Qos0Reserve;
 import io.carillon.session.QueueSize;
 import io.carillon.session.Share;
 import io.carillon.session.TransientSession;
+import io.carillon.session.UnsentWills;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.SessionState;
 import io.carillon.shard.replay.StreamReaders;
 import io.carillon.topic.Target;
 import io.carillon.topic.TopicScope;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +56,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     private @Nullable JobFeed jobs;
     private @Nullable StreamReaders readers;
     private @Nullable Qos0Reserve reserve;
+    private @Nullable UnsentWills wills;
     private QueuePool.@Nullable Borrower borrower;
 
     private boolean jobWentLast;
@@ -199,20 +202,56 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                 groups.passOn(publication.with(null), target.sharedFilter());
                 return;
             }
-            DropListener.Cause drop =
-                    send(
-                            publication.message(),
-                            // [MQTT-3.8.4-8] [MQTT3-3.8.4-6]
-                            publication.qos().min(target.qos()),
-                            // [MQTT-3.3.1-12] [MQTT-3.3.1-13] [MQTT3-3.3.1-9]
-                            publication.retain() && target.retainAsPublished(),
-                            target.identifiers(),
-                            GroupMembership.share(publication, target.sharedFilter()));
+            DropListener.Cause drop = sendOrHold(publication, target);
             if (publication.retain() && retained != null) {
                 tell(retained, publication.message(), drop);
             }
         } catch (RuntimeException e) {
             connection.failed(e);
+        }
+    }
+
+    private DropListener.@Nullable Cause sendOrHold(Publication publication, Target target) {
+        Message message = publication.message();
+        QoS qos = publication.qos().min(target.qos()); // [MQTT-3.8.4-8] [MQTT3-3.8.4-6]
+        // [MQTT-3.3.1-12] [MQTT-3.3.1-13] [MQTT3-3.3.1-9]
+        boolean retain = publication.retain() && target.retainAsPublished();
+        if (wills != null && !qos.acknowledged() && wills.has(publication.publisherId())) {
+            if (wills.hold(
+                    publication.publisherId(),
+                    new Publish(message, qos, retain, false, 0, target.identifiers(), 0))) {
+                return null;
+            }
+            dropped(message, qos, DropListener.Cause.SLOW_READER);
+            return DropListener.Cause.SLOW_READER;
+        }
+        DropListener.Cause drop =
+                send(
+                        message,
+                        qos,
+                        retain,
+                        target.identifiers(),
+                        GroupMembership.share(publication, target.sharedFilter()));
+        String willOf = publication.willOf();
+        if (willOf != null && drop == null && qos.acknowledged() && session.waiting() > 0) {
+            wills = Objects.requireNonNullElseGet(wills, UnsentWills::new);
+            wills.add(willOf, session.position() + session.waiting() - 1);
+        }
+        return drop;
+    }
+
+    private void releaseBehindWills() {
+        if (wills != null
+                && wills.release(
+                        session.position(),
+                        it ->
+                                send(
+                                        it.message(),
+                                        it.qos(),
+                                        it.retain(),
+                                        it.subscriptionIdentifiers(),
+                                        null))) {
+            wills = null;
         }
     }
 
@@ -392,10 +431,13 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
             if (next != null) {
                 jobWentLast = false;
                 write(next);
+                releaseBehindWills();
             } else if (!sendJob()) {
                 break;
             }
         }
+        releaseBehindWills(); // a will may also expire or be dropped
+
         account();
     }
 

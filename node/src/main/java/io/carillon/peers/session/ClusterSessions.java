@@ -83,7 +83,7 @@ public final class ClusterSessions implements SessionOwner {
 
         leaders.listen((shard, _) -> localClients.leaderChanged(shard));
         this.audit = new ReattachAudit(peers, leaders, shards, loop, localClients, lane);
-        leaders.listen((shard, _) -> reattachRounds.answer(shard));
+        leaders.listen((shard, _) -> reattachRounds.leaderChanged(shard));
         leaders.listen((shard, _) -> audit.doubt(shard));
         localClients.onAnnounced(
                 shard -> {

@@ -50,6 +50,9 @@ final class ReattachRounds {
 
         boolean fenced;
 
+        /** It is not repeated while this node is not known as the leader. */
+        boolean dormant;
+
         Asked(long call, Fencing fencing, Reattached then) {
             this.call = call;
             this.fencing = fencing;
@@ -92,6 +95,15 @@ final class ReattachRounds {
                 .orElse(0);
     }
 
+    void leaderChanged(int shard) {
+        answer(shard);
+        Asked open = asked.get(shard);
+        if (open != null && open.dormant) {
+            open.dormant = false;
+            loop.schedule(REPEAT_MILLIS, () -> repeat(new ReattachCall(open.call, shard)));
+        }
+    }
+
     private void repeat(ReattachCall call) {
         Asked open = asked.get(call.shard());
         if (open == null || open.call != call.call()) {
@@ -99,6 +111,7 @@ final class ReattachRounds {
         }
         if (!peers.self().equals(leaders.leader(call.shard()))) {
             open.missing.replaceAll((_, _) -> 0);
+            open.dormant = true;
             return;
         }
         for (NodeId node : List.copyOf(open.missing.keySet())) {

@@ -33,7 +33,7 @@ final class RemoteClientChannel implements ClientChannel {
     private final long number;
     private final String clientId;
 
-    /** 0 for a connection that has reattached. */
+    /** After a reattach, another number of the same incarnation. */
     private final long caller;
 
     /** What was sent, and has not been given to the peer's link yet. */

@@ -154,7 +154,8 @@ final class RemoteClients {
     }
 
     private void reattach(NodeId from, Reattach reattach) {
-        RemoteClientChannel channel = add(from, reattach.connection(), reattach.clientId(), 0);
+        RemoteClientChannel channel =
+                add(from, reattach.connection(), reattach.clientId(), reattach.connection());
         channel.attachment = reattach.attachment();
         vanished.reattached(AttachmentKey.of(channel));
         unconfirmed.remove(AttachmentKey.of(channel));

@@ -217,6 +217,14 @@ public record Publication(
                 : publisherId;
     }
 
+    /**
+     * The client whose will this is, or null. Other nodes know a will by being its source's first
+     * message.
+     */
+    public @Nullable String willOf() {
+        return source.isBroker() && sequence != null && sequence.number() == 1 ? publisherId : null;
+    }
+
     /** As it goes back to its shared group. */
     public Publication returned() {
         return with(sequence == null ? null : sequence.unordered()).from(Source.RETURNED);

@@ -75,6 +75,7 @@ public final class ConnectionMachine {
         ConnectionMachine machine = new ConnectionMachine(before);
         machine.apply(event);
         machine.resumeWills();
+        machine.publishWills();
         machine.advance();
         machine.prune();
         return new Step(machine.connections, machine.effects);
@@ -173,7 +174,6 @@ public final class ConnectionMachine {
                 connections.set(
                         i,
                         switch (it.will()) {
-                            case ARMED -> emit(Action.PUBLISH_WILL, it.with(DUE));
                             case PARKED -> laterAccepted ? it : it.with(STALLED);
                             case SUSPENDED -> laterAccepted || laterPending ? it : it.with(DELAYED);
                             default -> it;
@@ -182,6 +182,14 @@ public final class ConnectionMachine {
             laterAccepted |= it.phase() == OPEN || it.phase() == CLOSING;
             laterPending |= it.phase() == PENDING;
         }
+    }
+
+    private void publishWills() {
+        connections.replaceAll(
+                it ->
+                        it.phase() == ENDED && it.will() == ARMED
+                                ? emit(Action.PUBLISH_WILL, it.with(DUE))
+                                : it);
     }
 
     /** Responds to the connections whose predecessors are settled, in their order. */

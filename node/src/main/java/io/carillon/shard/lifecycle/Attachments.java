@@ -175,6 +175,9 @@ public final class Attachments {
         if (!request.channel().isOpen()
                 || verdict == ProbeVerdict.ABANDONED
                 || verdict == ProbeVerdict.NO_TAKEOVER && takesOver) {
+            if (shard.journal().takesMore()) {
+                sessions.catchUp(request.clientId());
+            }
             connections.decline(request, nextAttachment());
             return false;
         }

@@ -103,9 +103,12 @@ public final class Connections {
             enter(client, each, stateIn(step, each.attachment()));
         }
         keep(clientId, known, step);
-        updateSession.run();
-        step.effects().forEach(effect -> run(clientId, known, effect));
-        known.forEach(closing::review);
+        try {
+            updateSession.run();
+        } finally { // a failed session must not leave a former connection open, or its will unsent
+            step.effects().forEach(effect -> run(clientId, known, effect));
+            known.forEach(closing::review);
+        }
     }
 
     /** The former connections, and a stand-in for the current one, which the event may close. */
@@ -171,34 +174,38 @@ public final class Connections {
     private void run(String clientId, List<FormerConnection> known, Effect effect) {
         FormerConnection former = find(known, effect.attachment());
         switch (effect.action()) {
-            case ACCEPT -> accept(Objects.requireNonNull(shard.clients().get(clientId)), known);
+            case ACCEPT -> accept(shard.clients().get(clientId), known);
             case CLOSE -> Objects.requireNonNull(former).farewell.close(former.channel);
-            case DISMISS -> dismiss(former);
+            case DISMISS -> dismiss(former, known);
             case PUBLISH_WILL -> publish(Objects.requireNonNull(former));
         }
     }
 
-    private static void accept(Client client, List<FormerConnection> predecessors) {
-        Client.Acceptance acceptance = client.acceptance;
-        ClientChannel channel = client.channel;
-        if (acceptance == null || channel == null) {
-            return; // accepted before, and waiting for its commit
+    private static void accept(@Nullable Client client, List<FormerConnection> predecessors) {
+        // Without an acceptance, it was accepted before and waits for its commit.
+        if (client != null && client.acceptance != null) { Client.Acceptance acceptance = client.acceptance;
+            client.acceptance = null;
+            relayWills(predecessors, client.channel);
+            acceptance.accept(
+                    !predecessors.isEmpty()
+                            && predecessors.stream().anyMatch(each -> each.row != null));
         }
-        client.acceptance = null;
-        boolean changedRows = false;
-        for (FormerConnection each : predecessors) {
-            changedRows |= each.row != null;
-            if (each.dueWill != null) {
-                each.dueWill.relayTo(channel);
-            }
-        }
-        acceptance.accept(changedRows);
     }
 
-    private void dismiss(@Nullable FormerConnection former) {
+    private void dismiss(@Nullable FormerConnection former, List<FormerConnection> predecessors) {
         if (former != null) {
+            relayWills(predecessors, former.channel);
             closeOnceStored(former.channel, former.farewell);
             former.channel = null;
+        }
+    }
+
+    private static void relayWills(
+            List<FormerConnection> predecessors, @Nullable ClientChannel channel) {
+        for (FormerConnection each : predecessors) {
+            if (each.dueWill != null && channel != null) {
+                each.dueWill.relayTo(channel);
+            }
         }
     }
 
@@ -232,6 +239,7 @@ public final class Connections {
                 () -> {
                     FormerConnection waiting = find(formersOf(request.clientId()), attachment);
                     if (waiting == null) {
+                        relayWills(formersOf(request.clientId()), request.channel());
                         closeOnceStored(request.channel(), Farewell.ABANDONED);
                     } else {
                         waiting.channel = request.channel();
@@ -357,8 +365,8 @@ public final class Connections {
         spent.add(new Spent(former, seconds + SPENT_SECONDS));
     }
 
-    /** A roll call has ended. */
-    public void rollCalled() {
+    /** A roll call has ended, or a node has left. */
+    public void reviewClosing() {
         closing.reviewAll();
     }
 
@@ -370,6 +378,7 @@ public final class Connections {
             return;
         }
         wills.tick();
+        awaited.retainAll(formers.keySet());
         for (String clientId : List.copyOf(awaited)) {
             formersOf(clientId).stream()
                     .filter(each -> each.will() == WillState.DUE)

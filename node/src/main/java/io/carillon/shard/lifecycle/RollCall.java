@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * CONNECTs wait for the first call. On the shard's loop.
  */
 public final class RollCall {
+    /** Nodes admit far fewer at a time, so the oldest of these has timed out. */
+    private static final int WAITING_MAX = 8_192;
+
     private final ShardContext shard;
     private final Consumer<AttachRequest> admission;
     private final Runnable onEnd;
@@ -118,10 +121,17 @@ public final class RollCall {
     }
 
     public void admit(AttachRequest request) {
-        if (holdsConnects) {
-            waiting.add(request);
-        } else {
+        if (!holdsConnects) {
             admission.accept(request);
+            return;
+        }
+        waiting.add(request);
+        if (waiting.size() > WAITING_MAX) {
+            waiting.removeFirst()
+                    .channel()
+                    .refused(
+                            ReasonCode.SERVER_UNAVAILABLE,
+                            "a node is not responding; try again later");
         }
     }
 

@@ -132,6 +132,7 @@ record WillRows(ShardContext shard, Sessions sessions) {
         if (client != null
                 && session != null
                 && will != null
+                && !session.row().hasWill()
                 && Objects.equals(former.row().userName(), session.row().userName())) {
             save(session, session.row().withWill(will));
             sessions.willRestored(client);

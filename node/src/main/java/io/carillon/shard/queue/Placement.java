@@ -16,6 +16,7 @@ import io.carillon.session.OutboxSender;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Dropped;
 import io.carillon.session.PublishOutcome.Reason;
+import io.carillon.session.UnsentWills;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.evict.EvictedSessions;
@@ -427,6 +428,11 @@ final class Placement {
             missed(publication, client, session);
             return false;
         }
+        String willOf = publication.willOf();
+        OutboxSender sender = session.outbox().sender();
+if (willOf != null && qos.acknowledged() && sender != null) {
+            sender.queuedWill(willOf, queued.seq());
+        }
         shard.queues().add(session.row().session(), queued);
         placed.add(new Placed(client, session, queued.seq()));
 
@@ -440,7 +446,14 @@ final class Placement {
         Client client = subscriber.client();
         Outbox outbox = subscriber.session().outbox();
         OutboxSender sender = outbox.sender();
-        if (outbox.holdsQos0()) {
+        UnsentWills wills = sender == null ? null : sender.unsentWills();
+        if (wills != null && wills.has(publication.publisherId())) {
+            if (wills.hold(publication.publisherId(), packet)) {
+                seen(publication, client);
+            } else {
+                dropAsSlow(publication, subscriber);
+            }
+        } else if (outbox.holdsQos0()) {
             if (sender == null || !sender.followQos0(packet)) {
                 return false;
             }
@@ -471,10 +484,14 @@ final class Placement {
             effects.flush();
             return true;
         }
-        shard.metrics().droppedSlowReader.increment();
-        drop(client, publication, packet.qos(), DropRecord.Reason.SLOW_READER);
-        missed(publication, client, subscriber.session());
+        dropAsSlow(publication, subscriber);
         return false;
+    }
+
+    private void dropAsSlow(Publication publication, DurableSubscriber subscriber) {
+        shard.metrics().droppedSlowReader.increment();
+        drop(subscriber.client(), publication, QoS.AT_MOST_ONCE, DropRecord.Reason.SLOW_READER);
+        missed(publication, subscriber.client(), subscriber.session());
     }
 
     private void drop(Client client, Publication publication, QoS qos, DropRecord.Reason reason) {

@@ -32,6 +32,9 @@ public final class DueWill {
     /** After this, a will that keeps failing gives way to that connection. Outlasts a failover. */
     private static final int PATIENCE_SECONDS = 6;
 
+    /** Bounds the traffic of a client that reconnects throughout an outage. */
+    private static final int COPIES_MAX = 16;
+
     private enum Stage {
         IDLE,
         COMMITTING,
@@ -58,6 +61,7 @@ public final class DueWill {
     private Stage stage = Stage.IDLE;
     private SharedSelection selection = SharedSelection.NONE;
     private @Nullable WillCopy inFlight;
+    private int copies;
     private boolean attempted;
 
     /** Whether clean sessions have it, from this leader or a former one. */
@@ -78,14 +82,16 @@ public final class DueWill {
         switch (stage) {
             case IDLE -> attempt();
             case AUTHORIZING -> stallAfter(PATIENCE_SECONDS);
-            case IN_FLIGHT -> stallAfter(RELAY_SECONDS);
+            case IN_FLIGHT -> relayIfSlow();
             case COMMITTING, FINISHED -> {}
         }
     }
 
     /** Puts an attempt that is still in flight ahead of a new connection's messages. */
     public void relayTo(ClientChannel channel) {
-        if (inFlight != null && shard.settings().features().allows(Capability.ORDERED_WILLS)) {
+        if (inFlight != null
+                && ++copies <= COPIES_MAX
+                && shard.settings().features().allows(Capability.ORDERED_WILLS)) {
             channel.relay(inFlight);
             inFlight = new WillCopy(inFlight.publication(), inFlight.picks(), true);
         }
@@ -206,9 +212,13 @@ public final class DueWill {
         } else {
             routed = true;
             shard.metrics().wills.increment();
-            shard.publisher().get().publish(publication, selection, shard.receipt(this::answered));
-        }
-    }
+            shard.publisher().get().publish(publication, selection, shard.receipt(this::answered)); }
+if (isDiskFull()) { relayIfSlow(); } }
+
+private void relayIfSlow() { stallAfter(isDiskFull() ? 0 : RELAY_SECONDS); }
+
+/** Its receivers then keep it in memory, without a response. */
+private boolean isDiskFull() { return !shard.diskSpace().mayGrow(shard.number()); }
 
     private void answered(PublishOutcome outcome) {
         if (outcome.needsRetry()) {
