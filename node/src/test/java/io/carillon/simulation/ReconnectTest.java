@@ -304,12 +304,22 @@ class ReconnectTest {
         assertEquals(List.of("will", "reading"), monitor.topics());
     }
 
-    @ParameterizedTest @ValueSource(booleans = {false, true})
-void aSensorNeedsNoDisconnectToReplaceItsOlderConnection(boolean clustered) { start(clustered, 1); connected(leader); bed.step(1_000);
-sendAndClose(new Connect(MqttVersion.V5, ID, true, 0, null, null, null, ConnectProperties.DEFAULT), publish("reading", QoS.AT_LEAST_ONCE)); bed.step(1_000);
-assertEquals(List.of("will", "reading"), monitor.topics()); }
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSensorNeedsNoDisconnectToReplaceItsOlderConnection(boolean clustered) {
+        start(clustered, 1);
+        connected(leader);
+        bed.step(1_000);
+        sendAndClose(
+                new Connect(
+                        MqttVersion.V5, ID, true, 0, null, null, null, ConnectProperties.DEFAULT),
+                publish("reading", QoS.AT_LEAST_ONCE));
+        bed.step(1_000);
+        assertEquals(List.of("will", "reading"), monitor.topics());
+    }
 
-@Test void anAttemptThatClosesJustBeforeItsConnackHasNoWill() {
+    @Test
+    void anAttemptThatClosesJustBeforeItsConnackHasNoWill() {
         start(false, 1);
         for (int i = 0; i < 1_000; i++) {
             Device attempt = new Device(0, connect("d" + i, false));

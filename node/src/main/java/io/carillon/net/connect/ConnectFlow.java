@@ -380,12 +380,19 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
     }
 
     /** Whether a client that has left never meant to wait for its CONNACK. */
-boolean isFireAndForget() { noticeClose(); return connection.hasPendingDisconnect() || leftAtOnce && acceptDelayMillis == 0 && connection.hasPendingPublish(); }
+    boolean isFireAndForget() {
+        noticeClose();
+        return connection.hasPendingDisconnect()
+                || leftAtOnce && acceptDelayMillis == 0 && connection.hasPendingPublish();
+    }
 
-private void noticeClose() { if (!connection.channel().isOpen()) { // the inactive event may still be queued
-connection.lost("the client closed the connection"); } }
+    private void noticeClose() {
+        if (!connection.channel().isOpen()) { // the inactive event may still be queued
+            connection.lost("the client closed the connection");
+        }
+    }
 
-/** At most how long ago the client connected. */
+    /** At most how long ago the client connected. */
     long ageMillis() {
         return acceptDelayMillis + TimeUnit.NANOSECONDS.toMillis(nowNanos() - openedNanos);
     }

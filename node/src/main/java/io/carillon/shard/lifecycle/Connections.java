@@ -183,7 +183,8 @@ public final class Connections {
 
     private static void accept(@Nullable Client client, List<FormerConnection> predecessors) {
         // Without an acceptance, it was accepted before and waits for its commit.
-        if (client != null && client.acceptance != null) { Client.Acceptance acceptance = client.acceptance;
+        if (client != null && client.acceptance != null) {
+            Client.Acceptance acceptance = client.acceptance;
             client.acceptance = null;
             relayWills(predecessors, client.channel);
             acceptance.accept(

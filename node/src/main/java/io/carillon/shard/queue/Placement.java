@@ -430,7 +430,7 @@ final class Placement {
         }
         String willOf = publication.willOf();
         OutboxSender sender = session.outbox().sender();
-if (willOf != null && qos.acknowledged() && sender != null) {
+        if (willOf != null && qos.acknowledged() && sender != null) {
             sender.queuedWill(willOf, queued.seq());
         }
         shard.queues().add(session.row().session(), queued);

@@ -212,13 +212,21 @@ public final class DueWill {
         } else {
             routed = true;
             shard.metrics().wills.increment();
-            shard.publisher().get().publish(publication, selection, shard.receipt(this::answered)); }
-if (isDiskFull()) { relayIfSlow(); } }
+            shard.publisher().get().publish(publication, selection, shard.receipt(this::answered));
+        }
+        if (isDiskFull()) {
+            relayIfSlow();
+        }
+    }
 
-private void relayIfSlow() { stallAfter(isDiskFull() ? 0 : RELAY_SECONDS); }
+    private void relayIfSlow() {
+        stallAfter(isDiskFull() ? 0 : RELAY_SECONDS);
+    }
 
-/** Its receivers then keep it in memory, without a response. */
-private boolean isDiskFull() { return !shard.diskSpace().mayGrow(shard.number()); }
+    /** Its receivers then keep it in memory, without a response. */
+    private boolean isDiskFull() {
+        return !shard.diskSpace().mayGrow(shard.number());
+    }
 
     private void answered(PublishOutcome outcome) {
         if (outcome.needsRetry()) {

@@ -133,9 +133,9 @@ record SubscriberCheck(
                 || session.subscriptions.certain(message, acceptedBy).isEmpty()) {
             return;
         }
-        // It does not wait for acknowledgements.
+        // It does not wait for acknowledgements, unless it follows its client's will.
         long deadline =
-                run.settings.pacesByAcknowledgements()
+                run.settings.pacesByAcknowledgements() || followsUnsentWill(message, connection)
                         ? connection.deadlines.deliveredBy(acceptedBy)
                         : connection.deadlines.after(acceptedBy, Deadlines.DELIVERY_MILLIS / 2);
 
@@ -161,6 +161,18 @@ record SubscriberCheck(
                         message,
                         "by",
                         deadline);
+    }
+
+    private boolean followsUnsentWill(Published message, Connection connection) {
+        return message.origin
+                .willsSince(connection.openedAt)
+                .anyMatch(
+                        will ->
+                                will.qos.acknowledged()
+                                        && session.inbox.arrivalOf(will) > message.sentAt
+                                        && !session.subscriptions
+                                                .possible(will, message.sentAt)
+                                                .isEmpty());
     }
 
     /**

@@ -102,7 +102,7 @@ public final class Connection implements SimSocket.Listener {
     private final Map<Integer, Request> unanswered = new HashMap<>();
 
     private final RunContext run;
-    private final Client client;
+    final Client client;
     private final ClientCodec codec;
 
     Connection(RunContext run, Client client, SimNode node, boolean cleanStart) {

@@ -217,13 +217,15 @@ public final class DeviceStatus implements Workload {
 
     @Override
     public void cleanUp() {
+        // First, because that publishes their delayed wills.
+        devices.stream()
+                .filter(each -> !each.options.reconnects)
+                .forEach(each -> new SimOperator(run.anyReadyNode()).deleteSession(each.id));
+        run.world.pass(1_000);
         for (Client device : devices) {
             Published clear = run.newMessage(device.options.willTopic, QoS.AT_LEAST_ONCE, 0);
             clear.retain = true;
             run.world.passUntil(30_000, dashboard.publish(clear)::isAcknowledged);
-            if (!device.options.reconnects) {
-                new SimOperator(run.anyReadyNode()).deleteSession(device.id);
-            }
         }
     }
 }
