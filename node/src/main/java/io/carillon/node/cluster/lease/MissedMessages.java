@@ -24,7 +24,7 @@ public final class MissedMessages {
     /** The starts that have met this one. */
     private final Map<NodeId, Incarnation> met = new HashMap<>();
 
-    /** Nodes that restarted since the lease ended. They no longer know whom they had given up. */
+    /** Nodes that started since the lease ended. They do not know who was given up. */
     private final Set<NodeId> restarted = new HashSet<>();
 
     /** Nodes that had given this one up since the lease ended. */
@@ -55,7 +55,7 @@ public final class MissedMessages {
     /** A start of a node has met this one: for the first time, or since it had given it up. */
     public void met(NodeId node, Incarnation start) {
         Incarnation former = met.put(node, start);
-        if (former == null || isHeld.getAsBoolean()) {
+        if (isHeld.getAsBoolean()) {
             return;
         }
         if (start.equals(former)) {
@@ -95,7 +95,7 @@ public final class MissedMessages {
         int size = clusterSize.getAsInt();
         long silent = size - 1 - witnesses;
         if (!returned.isEmpty()) {
-            return everExcluded || silent > size / 2;
+            return everExcluded || silent > 1; // one node alone has no quorum
         }
         return excluded ? silent > 0 : !restarted.isEmpty() && silent > size / 2;
     }

@@ -14,11 +14,12 @@ class MissedMessagesTest {
     private boolean held = true;
     private boolean witnessIsUp = true;
     private int ended;
+    private int size = 3;
     private final MissedMessages missed =
             new MissedMessages(
                     () -> held,
                     (node, _) -> node.equals(NODE) || witnessIsUp,
-                    () -> 3,
+                    () -> size,
                     () -> ended++);
 
     private void meets(int boot) {
@@ -91,6 +92,17 @@ class MissedMessagesTest {
         missed.excluded();
         held = false;
         meets(1);
+        resume();
+        assertEquals(1, ended);
+    }
+
+    @Test
+    void aNodeThatJoinsMeanwhileIsNoWitness() {
+        meets(1);
+        held = false;
+        size = 4;
+        missed.met(new NodeId("new"), new Incarnation(new DiskId(0, 9), 1, 1));
+        meets(2);
         resume();
         assertEquals(1, ended);
     }
