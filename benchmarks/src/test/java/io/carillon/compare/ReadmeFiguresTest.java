@@ -6,21 +6,22 @@ import io.carillon.generated.GeneratedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Generates the README's table from the published comparison. */
+/** Generates the README's tables from the published results. */
 final class ReadmeFiguresTest {
     private record Row(String scenario, String title) {}
 
     private static final List<Row> ROWS =
             List.of(
-                    new Row("fleet-2k", "5,000 devices, light traffic"),
                     new Row("fleet-20k", "5,000 devices, heavy traffic"),
                     new Row("fleet-2k: reconnect", "5,000 devices reconnecting"),
-                    new Row("fleet3-2k", "5,000 devices on three nodes"),
                     new Row("pairs-q1", "20 pipelining pairs, QoS 1"),
                     new Row("single-q1", "pairs without pipelining, QoS 1"),
                     new Row("fan-out-q0", "fan-out 1 to 200, QoS 0"),
@@ -52,6 +53,29 @@ final class ReadmeFiguresTest {
         GeneratedFile readme = GeneratedFile.of(getClass(), "README.md");
         String old = Files.readString(readme.path());
         readme.assertText(old.replace(find("ReadmeFiguresTest.*\n(.+\n\n(\\|.*\n)+)", old), text));
+    }
+
+    @Test
+    void theReadmeQuotesThePublishedLatencies() throws IOException {
+        Map<String, String> cells = new LinkedHashMap<>();
+        for (String line : Files.readAllLines(Path.of("results/latency.md"))) {
+            if (line.startsWith("| fleet")) {
+                String[] row = line.split(" *\\| *", -1);
+                long micros = Math.round(Double.parseDouble(row[4].replace(",", "")));
+                cells.merge(
+                        row[2],
+                        String.format(Locale.ROOT, " %s ms | %,d |", row[5], micros),
+                        (faster, slower) -> slower + faster);
+            }
+        }
+        StringBuilder text =
+                new StringBuilder(
+                        "| Setup | Median PUBACK at 200/s | CPU µs each | At 2,000/s | CPU µs each |\n|---|--:|--:|--:|--:|\n");
+        cells.forEach((setup, figures) -> text.append("| " + setup + " |" + figures + "\n"));
+        GeneratedFile readme = GeneratedFile.of(getClass(), "README.md");
+        String old = Files.readString(readme.path());
+        String marker = "latency.md. -->\n";
+        readme.assertText(old.replace(marker + find(marker + "((\\|.*\n)+)", old), marker + text));
     }
 
     private static String find(String regex, String text) {

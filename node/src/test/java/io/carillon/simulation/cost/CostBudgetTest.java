@@ -24,22 +24,23 @@ final class CostBudgetTest {
     /** No multiple of a heartbeat, and long enough for a round's deferred work. */
     private static final int ROUND_MILLIS = 310;
 
-    private static final double GROWTH_MAX = 1.1;
+    private static final double GROWTH_MAX = 1.05;
 
     /**
-     * The slack is per round. It covers another schedule, which any change to the broker causes.
+     * The slack is per round and node. It covers another schedule, which any change to the broker
+     * causes.
      */
     private record Unit(String name, double slack, ToLongFunction<CostBench> counter) {}
 
     private static final List<Unit> UNITS =
             List.of(
-                    new Unit("allocated bytes", 2_000, bench -> bench.world.work.allocatedBytes),
+                    new Unit("allocated bytes", 500, bench -> bench.world.work.allocatedBytes),
                     new Unit("wake-ups", 2, bench -> bench.world.work.wakeUps),
-                    new Unit("store reads", 0.3, bench -> bench.world.work.storeReads),
+                    new Unit("store reads", 0.1, bench -> bench.world.work.storeReads),
                     new Unit("store writes", 0.3, bench -> bench.world.work.storeWrites),
                     new Unit("syncs", 0.3, bench -> bench.world.work.syncs),
-                    new Unit("log entries", 0.3, CostBudgetTest::logEntries),
-                    new Unit("link messages", 0.5, bench -> bench.world.work.linkMessages),
+                    new Unit("log entries", 0.1, CostBudgetTest::logEntries),
+                    new Unit("link messages", 0.25, bench -> bench.world.work.linkMessages),
                     new Unit("link frames", 1, bench -> bench.world.work.linkFrames));
 
     private final GeneratedFile file = GeneratedFile.of(getClass(), "benchmarks/results/costs.md");
@@ -90,18 +91,21 @@ final class CostBudgetTest {
             double[] idle = count(bench, () -> {}, ROUNDS);
             Arrays.setAll(counts, i -> Math.max(0, counts[i] - idle[i]) / operation.perRound);
 
-            String row =
-                    "| %s | %d |"
-                            .formatted(
-                                    operation.name().toLowerCase(Locale.ROOT).replace('_', ' '),
-                                    nodes);
-            page.append(row);
-            Arrays.stream(counts)
-                    .forEach(each -> page.append(' ').append(format(each)).append(" |"));
-            page.append('\n');
-            if (!file.writes()) {
-                compare(row, counts, (double) nodes / operation.perRound);
-            }
+            report(
+                    operation.name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                    nodes,
+                    counts,
+                    operation.perRound);
+        }
+    }
+
+    private void report(String name, int nodes, double[] counts, int perRound) throws IOException {
+        String row = "| %s | %d |".formatted(name, nodes);
+        page.append(row);
+        Arrays.stream(counts).forEach(each -> page.append(' ').append(format(each)).append(" |"));
+        page.append('\n');
+        if (!file.writes()) {
+            compare(row, counts, (double) nodes / perRound);
         }
     }
 
