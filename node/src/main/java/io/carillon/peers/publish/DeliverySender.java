@@ -38,8 +38,7 @@ final class DeliverySender {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.peers.publish");
     private static final long RETRY_MILLIS = 100;
 
-    /** The frame number of a delivery to a local shard. */
-    private static final long LOCAL_FRAME = -1;
+    
 
     private static final long NO_RESPONSE = 0;
 
@@ -170,10 +169,11 @@ final class DeliverySender {
 
     private void sendToLocalShard(PendingDelivery delivery) {
         ShardMessage shardMessage = delivery.part().shardMessage(delivery.publication(), source);
-        delivery.sentIn(LOCAL_FRAME);
+        long frame = nextFrame();
+delivery.sentIn(frame);
         Receipt receipt =
                 delivery.isAwaited()
-                        ? outcome -> loop.execute(() -> settle(delivery, LOCAL_FRAME, outcome))
+                        ? outcome -> loop.execute(() -> settle(delivery, frame, outcome))
                         : null;
         shards.give(delivery.stream().shard(), shardMessage, receipt);
     }
@@ -190,8 +190,7 @@ final class DeliverySender {
             peers.tellOnce(outgoing.target(), outgoing.message(NO_RESPONSE, source));
             return;
         }
-        lastFrame += lane.count();
-        long number = lastFrame;
+        long number = nextFrame();
         outgoing.pending().forEach(each -> each.sentIn(number));
         if (peers.tell(outgoing.target(), outgoing.message(number, source))) {
             inFlight.put(number, outgoing);
@@ -200,7 +199,12 @@ final class DeliverySender {
         }
     }
 
-    /** The node is unreachable, or its link is full. */
+    private long nextFrame() {
+lastFrame += lane.count();
+return lastFrame;
+}
+
+/** The node is unreachable, or its link is full. */
     private void bounce(OutgoingPublish outgoing, long number) {
         for (PendingDelivery delivery : outgoing.pending()) {
             settle(delivery, number, NOT_LEADER);
@@ -251,21 +255,11 @@ final class DeliverySender {
 
     private void leaderChanged(int shard, @Nullable NodeId leader) {
         DeliveryStream stream = streams.toShard(shard);
-        boolean wasHere = peers.self().equals(stream.leader());
+        
         if (leader != null && stream.isUnavailable() && lane.serves(shard)) {
             LOG.info("shard {} is available again, led by {}", shard, leader);
         }
         stream.leader(leader);
-        if (wasHere) { // wait for the local shard's refusals, to keep the order
-            stream.hold();
-            shards.runAfterQueued(shard, () -> loop.execute(() -> released(stream)));
-        } else {
-            resend(stream);
-        }
-    }
-
-    private void released(DeliveryStream stream) {
-        stream.release();
         resend(stream);
     }
 

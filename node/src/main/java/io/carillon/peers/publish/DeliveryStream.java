@@ -36,7 +36,7 @@ final class DeliveryStream {
     private final AtomicLong bytes = new AtomicLong();
 
     private @Nullable NodeId leader;
-    private int holds;
+    
     private boolean refused;
     private long lastNumber;
     private final Queue<PendingDelivery> unreported = new ArrayDeque<>(0);
@@ -63,7 +63,7 @@ final class DeliveryStream {
 
     /** The node to send to, or null while the stream is paused. */
     @Nullable NodeId receiver() {
-        return holds > 0 || refused ? null : leader;
+        return refused ? null : leader;
     }
 
     /** The shard's leader or the target node, even while the stream is paused. */
@@ -158,14 +158,7 @@ final class DeliveryStream {
         budget.add(state, sign, delivery.charge(state, sign));
     }
 
-    /** Pauses until as many calls of {@link #release}. */
-    void hold() {
-        holds++;
-    }
-
-    void release() {
-        holds--;
-    }
+    
 
     /** Pauses until the next try: a delivery was refused. */
     void refuse() {
