@@ -1,5 +1,8 @@
 package io.carillon.race;
 
+import io.carillon.node.cluster.GateRaces;
+import io.carillon.stream.PageRaces;
+import io.carillon.net.connect.QuotaRaces;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -33,7 +36,7 @@ class RacesTest {
                     MailboxRaces.class,
                     PublishRaces.class,
                     OutboxRaces.class,
-                    SyncRaces.class);
+                    SyncRaces.class, QuotaRaces.class, PageRaces.class, GateRaces.class);
 
     /** Proves that Lincheck works on this JDK. */
     public static final class LostUpdate extends Race {

@@ -55,7 +55,7 @@ class PublishGateTest {
     private final List<Lease> leases = new ArrayList<>();
 
     /** All subscribers are at an event loop. */
-    private static final class Nowhere implements ShardDelivery {
+    static final class Nowhere implements ShardDelivery {
         @Override
         public void probe(Publication publication, Receipt receipt) {
             throw new AssertionError("no canary");
