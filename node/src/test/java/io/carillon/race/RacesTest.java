@@ -1,17 +1,17 @@
 package io.carillon.race;
 
-import io.carillon.node.cluster.GateRaces;
-import io.carillon.stream.PageRaces;
-import io.carillon.net.connect.QuotaRaces;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.cluster.link.outbound.OutboxRaces;
+import io.carillon.net.connect.QuotaRaces;
 import io.carillon.net.loop.InboxRaces;
+import io.carillon.node.cluster.GateRaces;
 import io.carillon.peers.publish.PublishRaces;
 import io.carillon.peers.route.MailboxRaces;
+import io.carillon.stream.PageRaces;
 import io.carillon.testing.Commands;
 import io.carillon.topic.TrieRaces;
 import java.lang.reflect.Method;
@@ -36,7 +36,10 @@ class RacesTest {
                     MailboxRaces.class,
                     PublishRaces.class,
                     OutboxRaces.class,
-                    SyncRaces.class, QuotaRaces.class, PageRaces.class, GateRaces.class);
+                    SyncRaces.class,
+                    QuotaRaces.class,
+                    PageRaces.class,
+                    GateRaces.class);
 
     /** Proves that Lincheck works on this JDK. */
     public static final class LostUpdate extends Race {

@@ -1,9 +1,9 @@
 package io.carillon.topic;
 
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static io.carillon.topic.TestSubscriber.to;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
@@ -110,49 +110,70 @@ public final class TrieRaces {
         }
     }
 
+    /**
+     * A group in a cluster has a taker while its only member is replaced by one on another node.
+     */
+    public static final class MovingGroupMember extends Race {
+        private final DeliveryLoops loops = new DeliveryLoops(1, 1);
+        private final TopicTrie trie = new TopicTrie(loops, FilterListener.NONE);
+        private final Subscriber local = new TestSubscriber(0, "client");
+        private final RemoteSubscribers peer = new RemoteSubscribers(loops.peerLoop(0), "peer") {};
+        private final Subscription shared = to("$share/g/a");
+        private final Topic topic = Topic.of("a");
 
-/** A group in a cluster has a taker while its only member is replaced by one on another node. */
-public static final class MovingGroupMember extends Race {
-private final DeliveryLoops loops = new DeliveryLoops(1, 1);
-private final TopicTrie trie = new TopicTrie(loops, FilterListener.NONE);
-private final Subscriber local = new TestSubscriber(0, "client");
-private final RemoteSubscribers peer = new RemoteSubscribers(loops.peerLoop(0), "peer") {};
-private final Subscription shared = to("$share/g/a");
-private final Topic topic = Topic.of("a");
+        public MovingGroupMember() {
+            trie.subscribe(local, shared);
+        }
 
-public MovingGroupMember() { trie.subscribe(local, shared); }
+        @Override
+        protected void first() {
+            trie.route(peer, shared.filter(), 1, 1);
+            trie.unsubscribe(local, shared.filter());
+        }
 
-@Override protected void first() {
-trie.route(peer, shared.filter(), 1, 1);
-trie.unsubscribe(local, shared.filter());
-}
+        @Override
+        protected void second() {
+            assertNotNull(trie.pickFor(shared.filter(), topic));
+        }
+    }
 
-@Override protected void second() { assertNotNull(trie.pickFor(shared.filter(), topic)); }
-}
+    /** The same on one node. */
+    public static final class ReplacedGroupMember extends OnTrie {
+        private final Subscription shared = to("$share/g/a/b");
 
-/** The same on one node. */
-public static final class ReplacedGroupMember extends OnTrie {
-private final Subscription shared = to("$share/g/a/b");
+        public ReplacedGroupMember() {
+            trie.subscribe(client, shared);
+        }
 
-public ReplacedGroupMember() { trie.subscribe(client, shared); }
+        @Override
+        protected void first() {
+            trie.subscribe(other, shared);
+            trie.unsubscribe(client, shared.filter());
+        }
 
-@Override protected void first() {
-trie.subscribe(other, shared);
-trie.unsubscribe(client, shared.filter());
-}
+        @Override
+        protected void second() {
+            assertNotNull(trie.pickFor(shared.filter(), topic));
+        }
+    }
 
-@Override protected void second() { assertNotNull(trie.pickFor(shared.filter(), topic)); }
-}
+    /** A summarized route stays visible while its reference count changes. */
+    public static final class SummarizedRoute extends OnTrie {
+        private final RemoteSubscribers peer = new RemoteSubscribers(3, "peer") {};
+        private final Subscription route = to("a/b");
 
-/** A summarized route stays visible while its reference count changes. */
-public static final class SummarizedRoute extends OnTrie {
-private final RemoteSubscribers peer = new RemoteSubscribers(3, "peer") {};
-private final Subscription route = to("a/b");
+        public SummarizedRoute() {
+            assertNotEquals(RouteSummary.DECLINED, trie.summarize(peer, route.filter()));
+        }
 
-public SummarizedRoute() { assertNotEquals(RouteSummary.DECLINED, trie.summarize(peer, route.filter())); }
+        @Override
+        protected void first() {
+            trie.release(peer, trie.summarize(peer, route.filter()), null);
+        }
 
-@Override protected void first() { trie.release(peer, trie.summarize(peer, route.filter()), null); }
-
-@Override protected void second() { assertEquals(1, trie.match(topic).targetCount()); }
-}
+        @Override
+        protected void second() {
+            assertEquals(1, trie.match(topic).targetCount());
+        }
+    }
 }

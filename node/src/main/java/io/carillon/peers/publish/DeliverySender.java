@@ -38,8 +38,6 @@ final class DeliverySender {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.peers.publish");
     private static final long RETRY_MILLIS = 100;
 
-    
-
     private static final long NO_RESPONSE = 0;
 
     private final Loop loop;
@@ -170,7 +168,7 @@ final class DeliverySender {
     private void sendToLocalShard(PendingDelivery delivery) {
         ShardMessage shardMessage = delivery.part().shardMessage(delivery.publication(), source);
         long frame = nextFrame();
-delivery.sentIn(frame);
+        delivery.sentIn(frame);
         Receipt receipt =
                 delivery.isAwaited()
                         ? outcome -> loop.execute(() -> settle(delivery, frame, outcome))
@@ -200,11 +198,11 @@ delivery.sentIn(frame);
     }
 
     private long nextFrame() {
-lastFrame += lane.count();
-return lastFrame;
-}
+        lastFrame += lane.count();
+        return lastFrame;
+    }
 
-/** The node is unreachable, or its link is full. */
+    /** The node is unreachable, or its link is full. */
     private void bounce(OutgoingPublish outgoing, long number) {
         for (PendingDelivery delivery : outgoing.pending()) {
             settle(delivery, number, NOT_LEADER);
@@ -255,7 +253,7 @@ return lastFrame;
 
     private void leaderChanged(int shard, @Nullable NodeId leader) {
         DeliveryStream stream = streams.toShard(shard);
-        
+
         if (leader != null && stream.isUnavailable() && lane.serves(shard)) {
             LOG.info("shard {} is available again, led by {}", shard, leader);
         }

@@ -36,7 +36,7 @@ final class DeliveryStream {
     private final AtomicLong bytes = new AtomicLong();
 
     private @Nullable NodeId leader;
-    
+
     private boolean refused;
     private long lastNumber;
     private final Queue<PendingDelivery> unreported = new ArrayDeque<>(0);
@@ -157,8 +157,6 @@ final class DeliveryStream {
         bytes.lazySet(bytes.get() + change);
         budget.add(state, sign, delivery.charge(state, sign));
     }
-
-    
 
     /** Pauses until the next try: a delivery was refused. */
     void refuse() {

@@ -248,22 +248,24 @@ final class PublishDispatcherTest {
     }
 
     @Test
-void aBlockedLocalShardDoesNotDelayTheNextLeader() {
-lead(A);
-publish(QoS.AT_LEAST_ONCE, "1");
-assertTrue(shardLoop.pending() > 0);
+    void aBlockedLocalShardDoesNotDelayTheNextLeader() {
+        lead(A);
+        publish(QoS.AT_LEAST_ONCE, "1");
+        assertTrue(shardLoop.pending() > 0);
 
-lead(B);
-publish(QoS.AT_LEAST_ONCE, "2");
-assertEquals(List.of("1:1", "2:2"), peers.take().stream().map(PublishDispatcherTest::text).toList());
+        lead(B);
+        publish(QoS.AT_LEAST_ONCE, "2");
+        assertEquals(
+                List.of("1:1", "2:2"),
+                peers.take().stream().map(PublishDispatcherTest::text).toList());
 
-shardLoop.runUntilIdle();
-loop.advanceMillis(2 * RETRY_MILLIS);
-assertEquals(List.of(), peers.take(), "its late refusal causes no resend");
-}
+        shardLoop.runUntilIdle();
+        loop.advanceMillis(2 * RETRY_MILLIS);
+        assertEquals(List.of(), peers.take(), "its late refusal causes no resend");
+    }
 
-@Test
-void anAnswerOfAFormerLeaderIsNotHeard() {
+    @Test
+    void anAnswerOfAFormerLeaderIsNotHeard() {
         lead(B);
         publish(QoS.AT_LEAST_ONCE, "1");
         Publishing toB = peers.take().getFirst();

@@ -1,19 +1,19 @@
 package io.carillon.peers.publish;
 
-import io.carillon.shard.api.Publication;
-import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.Topic;
-import io.carillon.mqtt.packet.Message;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static io.carillon.session.PublishOutcome.NoSubscribers.NO_SUBSCRIBERS;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.delivery.PublishReceipt;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.race.Race;
 import io.carillon.record.PublishSequence;
 import io.carillon.session.PublishOutcome;
+import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,39 +94,56 @@ public final class PublishRaces {
         }
     }
 
+    /** A message of a former connection never follows one of the current connection. */
+    public static final class ReconnectedPublisher extends Race {
+        private final TransientOrder order = new TransientOrder(2, 2);
+        private final Message message = Message.of(Topic.of("a"), new byte[0]);
+        private volatile long lastAttachment;
 
-/** A message of a former connection never follows one of the current connection. */
-public static final class ReconnectedPublisher extends Race {
-private final TransientOrder order = new TransientOrder(2, 2);
-private final Message message = Message.of(Topic.of("a"), new byte[0]);
-private volatile long lastAttachment;
+        @Override
+        protected void first() {
+            deliver(1);
+        }
 
-@Override protected void first() { deliver(1); }
+        @Override
+        protected void second() {
+            deliver(2);
+        }
 
-@Override protected void second() { deliver(2); }
+        private void deliver(long attachment) {
+            order.deliverUnlessStale(
+                    new Publication(message, QoS.AT_LEAST_ONCE, false, "client", attachment, null),
+                    () -> {
+                        lastAttachment = attachment;
+                        return STORED;
+                    });
+        }
 
-private void deliver(long attachment) {
-order.deliverUnlessStale(new Publication(message, QoS.AT_LEAST_ONCE, false, "client", attachment, null), () -> {
-lastAttachment = attachment;
-return STORED;
-});
-}
+        @Override
+        protected void verify() {
+            assertEquals(2, lastAttachment);
+        }
+    }
 
-@Override protected void verify() { assertEquals(2, lastAttachment); }
-}
+    /** The budget that all lanes share returns to zero. */
+    public static final class SharedBudget extends Race {
+        private final DeliveryBudget budget = new DeliveryBudget(100, 1_000);
 
-/** The budget that all lanes share returns to zero. */
-public static final class SharedBudget extends Race {
-private final DeliveryBudget budget = new DeliveryBudget(100, 1_000);
+        @Override
+        protected void first() {
+            budget.add(DeliveryStream.State.AVAILABLE, 1, 200);
+            assertTrue(budget.congested());
+            budget.add(DeliveryStream.State.AVAILABLE, -1, -200);
+        }
 
-@Override protected void first() {
-budget.add(DeliveryStream.State.AVAILABLE, 1, 200);
-assertTrue(budget.congested());
-budget.add(DeliveryStream.State.AVAILABLE, -1, -200);
-}
+        @Override
+        protected void second() {
+            first();
+        }
 
-@Override protected void second() { first(); }
-
-@Override protected void verify() { assertEquals(0, budget.total()); }
-}
+        @Override
+        protected void verify() {
+            assertEquals(0, budget.total());
+        }
+    }
 }

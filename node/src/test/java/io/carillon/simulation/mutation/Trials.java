@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletionException;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -84,6 +85,8 @@ final class Trials {
             violation = Objects.toString(simulator.apply(seed), null);
         } catch (Switches.Livelock | OutOfMemoryError e) {
             violation = e.getClass().getSimpleName();
+        } catch (CompletionException e) { // of a run on a virtual thread
+            violation = e.getCause().getClass().getSimpleName();
         }
         Map<Integer, Integer> hits =
                 (enabled.isEmpty() ? all : enabled)

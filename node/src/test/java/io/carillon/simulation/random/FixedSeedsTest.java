@@ -36,7 +36,7 @@ class FixedSeedsTest {
         SUMMARY.add(result);
 
         assertNull(
-                result.failure(false)
+                result.failure()
                         .map(
                                 violation ->
                                         Simulator.describe(

@@ -28,8 +28,8 @@ record Result(
         List<Violation> violations,
         List<String> trace) {
     /** The first violation that fails the run. */
-    Optional<Violation> failure(boolean strict) {
-        return violations.stream().filter(each -> strict || each.check().enforced).findFirst();
+    Optional<Violation> failure() {
+        return violations.stream().findFirst();
     }
 
     Optional<Violation> violationOf(Check check) {

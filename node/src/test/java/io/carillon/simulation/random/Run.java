@@ -7,6 +7,7 @@ import io.carillon.simulation.random.check.Baseline;
 import io.carillon.simulation.random.check.ConnectionCheck;
 import io.carillon.simulation.random.check.ErrorLog;
 import io.carillon.simulation.random.check.GrowthCheck;
+import io.carillon.simulation.random.check.MetricsCheck;
 import io.carillon.simulation.random.check.Probes;
 import io.carillon.simulation.random.check.PropertyCheck;
 import io.carillon.simulation.random.check.SessionCheck;
@@ -273,6 +274,7 @@ final class Run {
                         faults.isHealthy()
                                 && run.timeline.isCalm(run.now() - 1_000, NEVER)
                                 && clients.areServed());
+        await("every shard has all its replicas", faults::hasAllReplicas);
         requireProbes(run.nodes);
     }
 
@@ -292,6 +294,7 @@ final class Run {
                     }
                     workloads.forEach(workload -> workload.check(findings));
                     run.nodes.forEach(node -> GrowthCheck.check(node, findings));
+                    new MetricsCheck(run, findings, clients.withVisitors()).check();
                 });
     }
 
@@ -303,7 +306,14 @@ final class Run {
         workloads.forEach(Workload::cleanUp);
         run.world.pass(15_000);
         clients.all().forEach(client -> client.goOffline(Connection.End.DISCONNECT, NEVER));
+        run.world.pass(100);
+        // Only sometimes, because a new leader has none of its predecessor's leaks.
+        if (plan.chance("new leaders for the cleanup", 25)) {
+            IntStream.range(0, plan.shards())
+                    .forEach(shard -> run.cluster.transfer(shard, run.any(run.nodes)));
+        }
         run.world.pass(1_000);
+        checkEviction();
         if (plan.has(Feature.AGING)) {
             age();
         }
@@ -318,6 +328,17 @@ final class Run {
                         baseline.check(
                                 workloads.stream().map(Workload::queues).toList(), findings));
         run.findings.reach(RareState.BASELINE_REACHED);
+    }
+
+    /** Also of the sessions that a new leader loads. A clock step suspends eviction for minutes. */
+    private void checkEviction() {
+        if (run.settings.has("mqtt.sessions.offlineInMemory")
+                && plan.featureLevel() >= 4
+                && !run.injected.containsKey(Fault.CLOCK_STEP)) {
+            eventually(
+                    RECOVERY_MILLIS,
+                    findings -> new MetricsCheck(run, findings, clients.all()).checkEviction());
+        }
     }
 
     private void age() {
@@ -358,11 +379,8 @@ final class Run {
     }
 
     private long patienceMillis(Findings findings, long usualMillis) {
-        List<Check> failed =
-                findings.violations().stream()
-                        .map(Violation::check)
-                        .filter(each -> each.enforced)
-                        .toList();
+        List<Check> failed = findings.violations().stream().map(Violation::check).toList();
+
         if (failed.stream().allMatch(Check::isFinal)) {
             return 0;
         }

@@ -71,7 +71,7 @@ public final class Simulator implements Callable<Integer> {
             description = "Leave out all other features and faults; NONE leaves out all.")
     @Nullable List<String> only;
 
-    @Option(names = "--strict", description = "Also fail on the checks of known defects.")
+    @Option(names = "--strict", hidden = true, description = "No effect: every check is enforced.")
     boolean strict;
 
     @Option(
@@ -213,7 +213,7 @@ public final class Simulator implements Callable<Integer> {
     }
 
     private void report(Result result, int runs) {
-        result.failure(strict)
+        result.failure()
                 .ifPresent(
                         violation -> {
                             failures.incrementAndGet();
@@ -277,7 +277,6 @@ public final class Simulator implements Callable<Integer> {
                 + (plan.size().shards() == 0 ? "" : " --shards " + plan.shards())
                 + (plan.schedule() == 0 ? "" : " --schedule " + plan.schedule())
                 + (plan.seconds() == Plan.SECONDS ? "" : " --seconds " + plan.seconds())
-                + (violation.check().enforced ? "" : " --strict")
                 + Trace.about(violation, trace).stream()
                         .map(line -> "\n    " + line)
                         .collect(Collectors.joining());

@@ -12,7 +12,7 @@ public record Verdict(int seconds) implements LongFunction<@Nullable String> {
     @Override
     public @Nullable String apply(long seed) {
         return Run.of(Plan.of(seed).withTiming(0, seconds), false)
-                .failure(false)
+                .failure()
                 .map(Object::toString)
                 .orElse(null);
     }

@@ -1,6 +1,7 @@
 package io.carillon.simulation.world;
 
 import io.carillon.node.Core;
+import io.carillon.storage.Cursor;
 import io.carillon.storage.Space;
 import io.carillon.storage.StorageException;
 import io.carillon.storage.Store;
@@ -8,8 +9,10 @@ import io.carillon.storage.memory.MemoryStore;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +21,8 @@ public final class SimDisk {
     private static final String CORRUPTION =
             "the store can't read: its data is corrupt (block checksum mismatch)";
     private static final int SCRUB_MILLIS_MAX = 15_000;
+
+    final Set<Cursor> openCursors = new HashSet<>();
 
     private final World world;
     private final SimNode node;
@@ -60,6 +65,11 @@ public final class SimDisk {
     /** What other programs occupy. A write that does not fit fails the store until a restart. */
     public void foreignBytes(long bytes) {
         foreignBytes = bytes;
+    }
+
+    /** In RocksDB, each pins memory and table files. */
+    public int openCursors() {
+        return openCursors.size();
     }
 
     public long usedBytes() {
@@ -184,6 +194,7 @@ public final class SimDisk {
 
     Store open() {
         opened++;
+        openCursors.clear();
         scheduleScrub();
         return new SimStore(data, this, world.work);
     }

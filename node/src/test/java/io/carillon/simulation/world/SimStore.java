@@ -32,7 +32,8 @@ record SimStore(MemoryStore data, SimDisk disk, WorkCounts work) implements Stor
     public Cursor cursor(Space space, byte[] from, byte[] to) {
         work.storeReads++;
         Cursor rows = data.cursor(space, from, to);
-        return disk.isCorrupt() ? new CheckedCursor(rows, space, disk) : rows;
+        disk.openCursors.add(rows);
+        return new CheckedCursor(rows, space, disk);
     }
 
     @Override
@@ -84,7 +85,7 @@ record SimStore(MemoryStore data, SimDisk disk, WorkCounts work) implements Stor
 
     private record CheckedCursor(Cursor rows, Space space, SimDisk disk) implements Cursor {
         private boolean check(boolean found) {
-            if (found) {
+            if (found && disk.isCorrupt()) {
                 disk.checkReadable(space, key(), value());
             }
             return found;
@@ -122,6 +123,7 @@ record SimStore(MemoryStore data, SimDisk disk, WorkCounts work) implements Stor
 
         @Override
         public void close() {
+            disk.openCursors.remove(rows);
             rows.close();
         }
     }

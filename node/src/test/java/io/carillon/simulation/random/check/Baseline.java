@@ -41,6 +41,9 @@ public final class Baseline {
                     Metric.SESSIONS_EVICTED,
                     Metric.SESSIONS_BYTES,
                     Metric.SUBSCRIPTIONS,
+                    Metric.QUEUE_OLDEST,
+                    Metric.LOG_UNCOMMITTED_BYTES,
+                    Metric.ROUTES_INCOMPLETE,
                     Metric.QUEUE_MESSAGES,
                     Metric.QUEUE_BYTES,
                     Metric.IN_FLIGHT_DURABLE,
@@ -120,7 +123,15 @@ public final class Baseline {
                         });
         for (SimNode node : run.nodes) {
             if (!findings.hasFailed()) {
-                List<HeapCensus.Found> left = HeapCensus.instancesOf(PER_CLIENT, node.clients());
+                List<HeapCensus.Found> heap = HeapCensus.reachableFrom(node.clients());
+                heap.forEach(each -> Leftovers.check(each.object(), node, findings));
+                List<HeapCensus.Found> left =
+                        heap.stream()
+                                .filter(
+                                        each ->
+                                                PER_CLIENT.contains(
+                                                        each.object().getClass().getName()))
+                                .toList();
                 if (left.size() > instances) {
                     findings.report(
                             Check.BASELINE,
@@ -130,6 +141,14 @@ public final class Baseline {
                             "sessions, deadlines or connections in memory, such as",
                             left.getLast());
                 }
+            }
+            if (node.disk().openCursors() > 0) {
+                findings.report(
+                        Check.BASELINE,
+                        node,
+                        "has left",
+                        node.disk().openCursors(),
+                        "cursors open");
             }
             // Leaders and peers have timers, and their numbers may have changed.
             if (node.pendingTimers() > timers + 4L * run.plan.shards() + 4L * run.nodes.size()) {

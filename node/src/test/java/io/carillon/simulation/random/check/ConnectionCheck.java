@@ -17,6 +17,7 @@ import io.carillon.simulation.random.history.Obligation;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RunContext;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 
 /** The broker responds in time, and rejects or disconnects no client without a cause. */
@@ -161,6 +162,7 @@ public record ConnectionCheck(RunContext run, Findings findings, Client client) 
                             isPostponed(sentAt, deadline) || deadline >= connection.observedUntil(),
                             Excuse.POSTPONED)
                     .unless(connection.wasHeldBack(sentAt), Excuse.FULL_QUEUE)
+                    .unless(isPaced(request), Excuse.CLIENT_LINK)
                     .require(
                             request.answeredAt <= deadline,
                             connection,
@@ -193,6 +195,13 @@ public record ConnectionCheck(RunContext run, Findings findings, Client client) 
                             "without a fault or limit for",
                             request);
         }
+    }
+
+    /** With paceByAcknowledgements, these responses stay behind the backlog of a slow client. */
+    private boolean isPaced(Request request) {
+        return run.settings.pacesByAcknowledgements()
+                && client.options.processingMillis > 0
+                && List.of("Subscribe", "Unsubscribe", "Pubrec").contains(request.type);
     }
 
     /** A deadline that a series of faults has moved this far no longer measures latency. */

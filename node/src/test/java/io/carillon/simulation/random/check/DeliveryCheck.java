@@ -65,6 +65,8 @@ public final class DeliveryCheck {
                 findings.report(Check.TIMING, receiver, "got", message, "before it was due");
             } else if (delivery.prompt
                     && message.expirySeconds > 0
+                    && (!delivery.hidesDup
+                            || run.health.wereAllShardsSteady(message.sentAt, delivery.at))
                     && message.transmissions == 1
                     && run.timeline.afterCalm(
                                     message.routedBy()
@@ -95,7 +97,7 @@ public final class DeliveryCheck {
                             + copies.stream()
                                     .filter(
                                             each ->
-                                                    each.qos == QoS.AT_LEAST_ONCE
+                                                    (each.qos == QoS.AT_LEAST_ONCE || each.rejected)
                                                             && each.connection != last.connection)
                                     .filter(mayBeRedelivered)
                                     .count();
@@ -203,6 +205,19 @@ public final class DeliveryCheck {
     }
 
     public void noLoss(Predicate<Published> owed, QueueModel queue, Predicate<Published> enters) {
+        findings.queueDrops += countDrops(owed, queue, enters);
+        requireCounted(findings.queueDrops, run.monitoring.drops(false));
+    }
+
+    public void noLossInSink(
+            Predicate<Published> owed, QueueModel queue, Predicate<Published> enters) {
+        requireCounted(countDrops(owed, queue, enters), run.monitoring.drops(true));
+    }
+
+    /** Reports each loss, except those that it counts as the drops of a full queue. */
+    private long countDrops(
+            Predicate<Published> owed, QueueModel queue, Predicate<Published> enters) {
+        long drops = 0;
         for (Published message : run.messages) {
             if (!message.mustArrive() || !owed.test(message)) {
                 continue;
@@ -219,17 +234,21 @@ public final class DeliveryCheck {
                 findings.reach(RareState.LOSS_BY_EXPIRY);
             } else if (!arrived && mayBeDropped) {
                 findings.reach(RareState.LOSS_BY_QUEUE_POLICY);
-                findings.queueDrops++;
+                drops++;
             }
         }
-        if (findings.queueDrops > run.monitoring.drops()) {
+        return drops;
+    }
+
+    private void requireCounted(long drops, long counted) {
+        if (drops > counted) {
             findings.report(
                     Check.P1_LOSS,
                     "full queues, including that of",
                     receiver + ", lost",
-                    findings.queueDrops,
+                    drops,
                     "messages, but the metrics report",
-                    run.monitoring.drops());
+                    counted);
         }
     }
 }

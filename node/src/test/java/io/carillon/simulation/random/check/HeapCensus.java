@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the broker's objects that are still reachable, without asking its own accounting. */
@@ -24,22 +25,36 @@ final class HeapCensus {
     record Found(Object object, String field, @Nullable Found owner) {
         @Override
         public String toString() {
-            return (owner == null ? "" : owner.toString()) + field;
+            return (owner == null ? "" : owner.toString()) + (field.isEmpty() ? "" : "." + field);
         }
     }
 
+    private static final ClassValue<List<Field>> FIELDS =
+            new ClassValue<>() {
+                @Override
+                protected List<Field> computeValue(Class<?> type) {
+                    return Stream.<Class<?>>iterate(
+                                    type, HeapCensus::isProduct, Class::getSuperclass)
+                            .flatMap(each -> Stream.of(each.getDeclaredFields()))
+                            .filter(
+                                    each ->
+                                            !each.getType().isPrimitive()
+                                                    && !Modifier.isStatic(each.getModifiers()))
+                            .filter(Field::trySetAccessible)
+                            .toList();
+                }
+            };
+
     private HeapCensus() {}
 
-    static List<Found> instancesOf(Set<String> classNames, Object root) {
+    static List<Found> reachableFrom(Object root) {
         List<Found> found = new ArrayList<>();
         Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         seen.add(ShardFeatures.NONE); // leads to the shards of other tests in this JVM
         Deque<Found> pending = new ArrayDeque<>(List.of(new Found(root, "", null)));
         while (!pending.isEmpty()) {
             Found next = pending.remove();
-            if (classNames.contains(next.object.getClass().getName())) {
-                found.add(next);
-            }
+            found.add(next);
             references(
                     next.object,
                     (field, value) -> {
@@ -62,17 +77,15 @@ final class HeapCensus {
                     default -> List.of();
                 };
         elements.forEach(element -> sink.accept("", element));
-        for (Class<?> type = object.getClass(); isProduct(type); type = type.getSuperclass()) {
-            for (Field field : type.getDeclaredFields()) {
-                if (!field.getType().isPrimitive() && !Modifier.isStatic(field.getModifiers())) {
-                    field.setAccessible(true);
-                    try {
-                        sink.accept("." + field.getName(), field.get(object));
-                    } catch (IllegalAccessException e) {
-                        throw new IllegalStateException(e);
-                    }
-                }
-            }
+        FIELDS.get(object.getClass())
+                .forEach(field -> sink.accept(field.getName(), read(field, object)));
+    }
+
+    static Object read(Field field, Object owner) {
+        try {
+            return field.get(owner);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
         }
     }
 

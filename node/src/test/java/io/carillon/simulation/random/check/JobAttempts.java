@@ -11,6 +11,7 @@ import io.carillon.simulation.random.client.Connection.End;
 import io.carillon.simulation.random.history.Check;
 import io.carillon.simulation.random.history.Excuse;
 import io.carillon.simulation.random.history.Findings;
+import io.carillon.simulation.random.history.Health;
 import io.carillon.simulation.random.history.Obligation;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RunContext;
@@ -271,6 +272,29 @@ public final class JobAttempts {
         return worker.end == End.RESET
                 && worker.link.isCalm(0, worker.endedAt)
                 && worker.requests.stream().noneMatch(each -> each.type.equals("Unsubscribe"));
+    }
+
+    /** Whether no job can have been lost or held up on its way to a worker. */
+    public boolean wereWorkersSteady(long from, long to) {
+        return run.timeline.isCalm(from - Health.AFTERMATH_MILLIS, to)
+                && wereSteady(from, to)
+                && workers.stream()
+                        .flatMap(each -> each.connections.stream())
+                        .filter(
+                                each ->
+                                        each.openedAt <= to
+                                                && (each.end == null
+                                                        || each.deadlines.endedBy() >= from))
+                        .allMatch(
+                                each ->
+                                        each.endedAt > to
+                                                && each.link.isCalm(from, to)
+                                                && each.requests.stream()
+                                                        .noneMatch(
+                                                                request ->
+                                                                        request.answeredAt >= from
+                                                                                && request.sentAt
+                                                                                        <= to));
     }
 
     private long sentFrom(Attempt attempt) {

@@ -40,10 +40,7 @@ public record PropertyCheck(RunContext run, Findings findings, Client client) {
                         "got",
                         sent,
                         "with other properties or flags");
-        String author = got.properties().find("carillon-client-id");
-        if (author != null && sent.origin != null && !sent.isFrom(author)) {
-            findings.report(Check.PROPERTIES, connection, "got", sent, "as a message of", author);
-        }
+        checkProvenance(connection, sent, got);
         if (expires && sent.isImmediate()) {
             long expiresAt = got.expiresAtMillis() - run.world.clock().millis() + run.now();
             long interval = 1_000L * sent.expirySeconds;
@@ -63,6 +60,23 @@ public record PropertyCheck(RunContext run, Findings findings, Client client) {
                             expiresAt,
                             "instead of",
                             sent.sentAt + interval);
+        }
+    }
+
+    private void checkProvenance(Connection connection, Published sent, Message got) {
+        String author = got.properties().find("carillon-client-id");
+        boolean stamped =
+                run.settings.get("provenance.filters") instanceof String filter
+                        && sent.matches(filter);
+        if (author != null && sent.origin != null && !sent.isFrom(author)
+                || stamped && (author == null || got.properties().find("carillon-time") == null)) {
+            findings.report(
+                    Check.PROPERTIES,
+                    connection,
+                    "got",
+                    sent,
+                    "with wrong provenance; its author is",
+                    author);
         }
     }
 

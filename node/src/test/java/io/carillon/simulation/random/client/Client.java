@@ -190,6 +190,9 @@ public final class Client {
                 || !options.reconnects && !connections.isEmpty()) {
             return;
         }
+        if (options.erratic) {
+            options.receiveMaximum = run.any(List.of(1, 3, 20, 65_535));
+        }
         // A load balancer notices late that a node is not ready.
         SimNode node =
                 options.node != null
@@ -273,7 +276,7 @@ public final class Client {
                             ack.reason(),
                             ack.reasonString(),
                             from);
-            case Pubcomp ack -> session.outbox.completed(ack.packetId(), from);
+            case Pubcomp ack -> session.outbox.completed(ack, from);
             case Pubrel release -> from.inbound.release(release.packetId());
             case Suback ack -> {
                 session.subscriptions.answered(ack.packetId(), ack.reasons(), from);

@@ -35,6 +35,7 @@ final class Inbound {
     private long fullSince = NEVER;
     private long busyUntil;
     private long busySince;
+    private long lastResentAt;
 
     Inbound(RunContext run, Client client, Connection connection) {
         this.run = run;
@@ -74,6 +75,8 @@ final class Inbound {
                 packetId,
                 publish.dup() ? "DUP" : "");
         checkIdentifier(publish, message);
+        checkRetransmission(publish, message);
+        checkTopic(publish.message().topic().name());
         if (options.processingMillis == 0 || run.now() > busyUntil + 10) {
             busySince = run.now();
         }
@@ -140,6 +143,38 @@ final class Inbound {
         }
     }
 
+    /** [MQTT-4.6.0-1]: open messages return in their order. */
+    private void checkRetransmission(Publish publish, @Nullable Published message) {
+        Delivery open = client.session().byPacketId.get(publish.packetId());
+        if (publish.dup()
+                && open != null
+                && open.message.equals(message)
+                && message.transmissions == 1
+                && !message.retain
+                && !options.lacksPermissions
+                && !options.mayBeDisconnected) {
+            long firstAt = client.session().inbox.arrivalOf(message);
+            if (firstAt < lastResentAt
+                    && client.filters.stream().noneMatch(each -> each.text.startsWith("$"))) {
+                run.findings.report(
+                        Check.P4_ORDER,
+                        connection,
+                        "got the retransmission of",
+                        message,
+                        "behind a later one at",
+                        run.now());
+            }
+            lastResentAt = firstAt;
+        }
+    }
+
+    /** Also covers the messages without a number: deletions of retained ones, and the broker's. */
+    private void checkTopic(String topic) {
+        if (client.filters.stream().noneMatch(each -> Published.matches(each.topics, topic))) {
+            run.findings.report(Check.P3_SUBSCRIPTION, connection, "has no filter for", topic);
+        }
+    }
+
     private void record(Publish publish, Published message) {
         boolean replayed =
                 publish.retain()
@@ -151,6 +186,8 @@ final class Inbound {
                 new Delivery(
                         message, publish.qos(), replayed || corrects, connection.number, run.now());
         delivery.corrects = corrects;
+        delivery.hidesDup = options.isPersistent() && !connection.sessionPresent;
+        delivery.rejected = rejects(publish);
         delivery.prompt = !publish.dup() && !connection.isImpaired();
         delivery.busyMillis = run.now() - busySince;
         Message got = publish.message();
@@ -194,12 +231,29 @@ final class Inbound {
         if (connection.end != null) {
             return;
         }
-        if (publish.qos() == QoS.EXACTLY_ONCE) {
+        if (options.erratic && publish.qos() == QoS.AT_LEAST_ONCE && run.world.chance(10)) {
+            finish(
+                    publish.packetId(),
+                    new Puback(publish.packetId(), ReasonCode.UNSPECIFIED_ERROR));
+        } else if (rejects(publish)) {
+            client.session().unreleased.remove(publish.packetId());
+            finish(
+                    publish.packetId(),
+                    new Pubrec(publish.packetId(), ReasonCode.UNSPECIFIED_ERROR));
+        } else if (publish.qos() == QoS.EXACTLY_ONCE) {
             connection.request(
                     new Pubrec(publish.packetId(), ReasonCode.SUCCESS), -publish.packetId(), null);
         } else if (client.processor.apply(publish) instanceof Puback ack) {
             finish(publish.packetId(), ack);
         }
+    }
+
+    /** A PUBREC with an error ends the exchange. The same message always gets the same response. */
+    private boolean rejects(Publish publish) {
+        return options.erratic
+                && publish.qos() == QoS.EXACTLY_ONCE
+                && run.identify(publish.message()) instanceof Published message
+                && message.number % 11 == 0;
     }
 
     void release(int packetId) {

@@ -41,6 +41,9 @@ public final class Options {
     /** Subscribes and publishes without waiting for CONNACK. Not with {@link #losesSessions}. */
     public boolean pipelines;
 
+    /** In MQTT 5.0, it rejects some messages, and draws a Receive Maximum for each connection. */
+    public boolean erratic;
+
     public boolean reconnects = true;
     public String user = "app";
     public MqttVersion version;

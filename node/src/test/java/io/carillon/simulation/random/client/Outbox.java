@@ -1,6 +1,7 @@
 package io.carillon.simulation.random.client;
 
 import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Pubcomp;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
@@ -10,6 +11,7 @@ import io.carillon.simulation.random.history.Check;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RareState;
 import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.plan.Fault;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -140,7 +142,8 @@ final class Outbox {
         }
     }
 
-    void completed(int packetId, Connection connection) {
+    void completed(Pubcomp ack, Connection connection) {
+        int packetId = ack.packetId();
         connection.answer(packetId, ReasonCode.SUCCESS);
         Published message = inFlight.remove(packetId);
         if (message == null || !message.isAcknowledged()) {
@@ -151,6 +154,18 @@ final class Outbox {
                     packetId,
                     "at",
                     run.now());
+        } else if (ack.reason().isError()
+                && message.sentAt > connection.openedAt
+                && run.health.wereAllShardsSteady(message.sentAt, run.now())
+                && run.timeline.isCalm(message.sentAt, run.now())
+                && !run.plan.has(Fault.LEADER_TRANSFER)) {
+            run.findings.report(
+                    Check.PROTOCOL,
+                    connection,
+                    "got",
+                    ack.reason(),
+                    "for its first PUBREL of",
+                    message);
         }
     }
 }

@@ -74,7 +74,7 @@ final class DiskFaults {
     }
 
     boolean lose(SimNode node) {
-        if (!redundancy.spend()) {
+        if (!redundancy.spend(node)) {
             return false;
         }
         nodes.crash(node, outages.drawMillis());
@@ -84,7 +84,7 @@ final class DiskFaults {
 
     /** The node has to repair this itself. */
     boolean corrupt(SimNode node) {
-        if (!redundancy.spend()) {
+        if (!redundancy.spend(node)) {
             return false;
         }
         node.disk().corrupt();

@@ -44,6 +44,7 @@ public final class FaultInjector {
                 Timeline.SLOT_MILLIS,
                 () -> {
                     nodes.supervise();
+                    redundancy.update();
                     boolean healthy = isHealthy();
                     // A node notices only after a second that its disk has space again.
                     boolean hasSpace =
@@ -66,6 +67,10 @@ public final class FaultInjector {
                 && (run.plan.nodes() == 1
                         || run.cluster.network().isWhole()
                                 && run.cluster.membership().isComplete());
+    }
+
+    public boolean hasAllReplicas() {
+        return redundancy.hasAllReplicas();
     }
 
     private boolean works(SimNode node) {

@@ -45,12 +45,18 @@ final class Operations {
             int leader = run.cluster.leaderOf(shard);
             if (leader >= 0 && leader != to.number() && run.world.chance(70)) {
                 run.trace.add("FAULT shard", shard, "is transferred to", to);
-                run.health.transferBegins(shard);
+                run.health.transferBegins(shard, receivesSnapshot(to, shard));
                 run.cluster.transfer(shard, to.number());
                 any = true;
             }
         }
         return any;
+    }
+
+    private static boolean receivesSnapshot(SimNode node, int shard) {
+        return node.isUp()
+                && node.raft().replicas().stream()
+                        .anyMatch(each -> each.shard().number() == shard && each.filling());
     }
 
     boolean abandonTransfer(SimNode to) {
@@ -84,7 +90,7 @@ final class Operations {
 
     /** Decommissions a node, or removes one that is permanently lost. */
     boolean removeNode(SimNode node) {
-        if (run.nodes.size() <= run.plan.replicas() || !redundancy.spend()) {
+        if (run.nodes.size() <= run.plan.replicas() || !redundancy.spend(node)) {
             return false;
         }
         leaving = node;

@@ -2,7 +2,10 @@ package io.carillon.simulation.random.fault;
 
 import static io.carillon.simulation.random.history.Timeline.NEVER;
 
+import io.carillon.cluster.Epoch;
 import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.world.SimNode;
+import java.util.stream.IntStream;
 
 /**
  * Whether the cluster can lose a node's data: not until it has recovered from the last such loss.
@@ -18,7 +21,45 @@ final class Redundancy {
     }
 
     boolean isComplete() {
-        return spentAt < 0 || run.timeline.afterCalm(spentAt, RECOVERY_MILLIS) < run.now();
+        return spentAt < 0;
+    }
+
+    /** Until the cluster has recovered, a fault of any other node is a second one. */
+    boolean spend(SimNode victim) {
+        if (!spend()) {
+            return false;
+        }
+        run.health.unreplaced = victim;
+        return true;
+    }
+
+    void update() {
+        if (!isComplete()
+                && run.timeline.afterCalm(spentAt, RECOVERY_MILLIS) < run.now()
+                && hasAllReplicas()) {
+            spentAt = -NEVER;
+            run.health.unreplaced = null;
+        }
+    }
+
+    boolean hasAllReplicas() {
+        return run.plan.nodes() == 1
+                || IntStream.range(0, run.plan.shards())
+                        .allMatch(shard -> replicasOf(shard) >= run.plan.replicas());
+    }
+
+    private long replicasOf(int shard) {
+        long generation = run.cluster.epochOf(shard).map(Epoch::generation).orElse(-1L);
+        return run.nodes.stream()
+                .filter(SimNode::isUp)
+                .flatMap(node -> node.raft().replicas().stream())
+                .filter(
+                        each ->
+                                each.shard().number() == shard
+                                        && each.generation() == generation
+                                        && !each.filling()
+                                        && each.appliedIndex() > 0)
+                .count();
     }
 
     boolean spend() {

@@ -14,8 +14,6 @@ public enum Check {
     P9_FAILOVER,
     /** A will does not follow or overwrite what a later connection of its client publishes. */
     P13_WILL_ORDER,
-    /** Subscribers and the retained store may order concurrent writes to one topic differently. */
-    KNOWN_CONCURRENT_RETAINED(false),
 
     QOS0_LOSS,
     /** A response or message is late although nothing stands in its way. */
@@ -29,6 +27,8 @@ public enum Check {
     /** A client that makes progress stays connected, and gets PINGRESP within its keep-alive. */
     SLOW_LINK,
     PRESENCE,
+    /** Gauges and counters agree with what the clients saw. */
+    METRICS,
     LIVENESS,
     BASELINE,
     /** The internal state of a node is inconsistent, whether clients notice or not. */
@@ -51,17 +51,6 @@ public enum Check {
      * A stream's reader is notified of each message that retention took from it, and of no other.
      */
     STREAM_GAP;
-
-    /** False for a known defect: it is counted, and fails a run only with {@code --strict}. */
-    public final boolean enforced;
-
-    Check() {
-        this(true);
-    }
-
-    Check(boolean enforced) {
-        this.enforced = enforced;
-    }
 
     /** Whether no later event can undo its violation. */
     public boolean isFinal() {

@@ -20,6 +20,9 @@ public final class Delivery {
     /** Whether the broker sent it for the first time, over a fast link. */
     public boolean prompt;
 
+    /** Whether a new leader can have taken it for sent: a session's first connection clears DUP. */
+    public boolean hidesDup;
+
     /**
      * How long the receiver had been processing earlier messages, behind which this one may have
      * waited in flight.
@@ -31,6 +34,9 @@ public final class Delivery {
 
     /** Whether it can be the stored value that a cluster repeats after concurrent writes. */
     public boolean corrects;
+
+    /** Whether its PUBREC has an error. If that is lost, it repeats as at QoS 1. */
+    public boolean rejected;
 
     /** When the client sent PUBACK or PUBCOMP. */
     public long acknowledgedAt = NEVER;

@@ -15,6 +15,5 @@ public enum Excuse {
     /** The guarantee needs a higher feature level. */
     FEATURE_LEVEL,
     /** Clients acted at the same time, so either result is right. */
-    RACE,
-    KNOWN_DEFECT
+    RACE
 }

@@ -14,14 +14,13 @@ public final class Findings {
 
     public final JudgedShares shares = new JudgedShares();
 
-    /** The losses that full queues explain, of all receivers together. */
+    /** The losses that full queues explain, of all receivers but the sink. */
     public long queueDrops;
 
     /** One instance of an obligation. Its excuses must not depend on whether it was met. */
     public final class Claim {
         private final Obligation obligation;
         private @Nullable Excuse excuse;
-        private @Nullable Check defect;
 
         private Claim(Obligation obligation) {
             this.obligation = obligation;
@@ -34,21 +33,11 @@ public final class Findings {
             return this;
         }
 
-        /** Reports a violation as that known defect. Must follow the other excuses. */
-        public Claim unlessKnown(boolean applies, Check knownDefect) {
-            if (applies && excuse == null) {
-                defect = knownDefect;
-            }
-            return unless(applies, Excuse.KNOWN_DEFECT);
-        }
-
         /** Counts it, and reports it if it was neither met nor excused. */
         public void require(boolean met, Object... violation) {
             shares.count(obligation, excuse);
             if (!met && excuse == null) {
                 report(obligation.check, violation);
-            } else if (!met && defect != null) {
-                report(defect, violation);
             }
         }
 
@@ -85,6 +74,6 @@ public final class Findings {
     }
 
     public boolean hasFailed() {
-        return violations.keySet().stream().anyMatch(check -> check.enforced);
+        return !violations.isEmpty();
     }
 }

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which nodes and shards the injected faults can have affected, and when. A node that fails without
@@ -53,11 +55,15 @@ public final class Health {
     private final Map<SimNode, Timeline> troubled = new IdentityHashMap<>();
     private final Map<SimNode, Timeline> lossy = new IdentityHashMap<>();
     private final Map<SimNode, Timeline> failed = new IdentityHashMap<>();
+    private final Map<SimNode, Timeline> unready = new IdentityHashMap<>();
     private final Map<Integer, Timeline> unsteady = new HashMap<>();
     private final Map<Integer, List<?>> leaders = new HashMap<>();
     private final Map<Fault, Map<SimNode, Long>> injections = new EnumMap<>(Fault.class);
     private final Timeline failover = new Timeline();
     private final TreeMap<Long, Long> clockErrors = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
+
+    /** A node that has lost its replicas, until the cluster has had time to replace them. */
+    public @Nullable SimNode unreplaced;
 
     Health(RunContext run) {
         this.run = run;
@@ -87,11 +93,12 @@ public final class Health {
                                         >= run.now());
     }
 
-    /** A transfer pauses its shard even if it fails, and for long if its target has failed. */
-    public void transferBegins(int shard) {
-        long until = run.now() + (episodes.isEmpty() ? SLOT_MILLIS : AFTERMATH_MILLIS);
+    /** A transfer pauses its shard even if it fails, and for long if its target lags or fails. */
+    public void transferBegins(int shard, boolean targetLags) {
+        boolean slow = targetLags || !episodes.isEmpty();
+        long until = run.now() + (slow ? AFTERMATH_MILLIS : SLOT_MILLIS);
         shard(shard).disturb(run.now(), until);
-        if (!episodes.isEmpty()) {
+        if (slow) {
             failover.disturb(run.now(), until);
         }
     }
@@ -136,6 +143,9 @@ public final class Health {
                 }
             }
         }
+        if (!episodes.isEmpty()) {
+            run.nodes.stream().filter(works.negate()).forEach(node -> mark(unready(node)));
+        }
         sampleLeaders();
         if (run.clockErrorMillis != clockErrors.lastEntry().getValue()) {
             clockErrors.put(now - SLOT_MILLIS, run.clockErrorMillis);
@@ -175,10 +185,14 @@ public final class Health {
     /** Whether the recent faults together leave every shard a quorum. */
     public boolean areFaultsTolerated() {
         long lost =
-                episodes.size() == 1 && episodes.getFirst().impact.kind() == Impact.Kind.ASYMMETRIC
+                episodes.size() == 1
+                                && unreplaced == null
+                                && episodes.getFirst().impact.kind() == Impact.Kind.ASYMMETRIC
                         ? 1
-                        : episodes.stream()
-                                .flatMap(each -> each.impact.nodes().stream())
+                        : Stream.concat(
+                                        Stream.ofNullable(unreplaced),
+                                        episodes.stream()
+                                                .flatMap(each -> each.impact.nodes().stream()))
                                 .distinct()
                                 .count();
         return isOneDelay()
@@ -205,6 +219,11 @@ public final class Health {
     /** When the node may have rejected or disconnected its clients. */
     public Timeline failed(SimNode node) {
         return failed.computeIfAbsent(node, _ -> new Timeline());
+    }
+
+    /** When the node was not ready during a fault of any node. */
+    public Timeline unready(SimNode node) {
+        return unready.computeIfAbsent(node, _ -> new Timeline());
     }
 
     /** When even the clients of healthy nodes may have had to wait. */

@@ -3,14 +3,25 @@ package io.carillon.simulation.random.history;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Metric;
 import io.carillon.simulation.world.SimNode;
+import java.util.EnumMap;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Scrapes the nodes' metrics, and sums counters over restarts. */
 public final class Monitoring {
 
+    private static final List<Metric> SUMMED =
+            List.of(
+                    Metric.DROPPED_QUEUE_FULL,
+                    Metric.QUEUE_OVERFLOW,
+                    Metric.DROPPED_EXPIRED,
+                    Metric.PROTOCOL_ERRORS,
+                    Metric.WILLS,
+                    Metric.DELAYED_PUBLISHED);
+
     private final Findings findings;
-    private final Map<BrokerMetrics, Long> drops = new IdentityHashMap<>();
+    private final Map<BrokerMetrics, Map<Metric, Long>> byProcess = new IdentityHashMap<>();
 
     Monitoring(Findings findings) {
         this.findings = findings;
@@ -33,10 +44,9 @@ public final class Monitoring {
     private void count(SimNode node) {
         BrokerMetrics metrics = node.metrics();
         if (metrics != null) {
-            drops.put(
-                    metrics,
-                    metrics.value(Metric.DROPPED_QUEUE_FULL)
-                            + metrics.value(Metric.QUEUE_OVERFLOW));
+            Map<Metric, Long> values =
+                    byProcess.computeIfAbsent(metrics, _ -> new EnumMap<>(Metric.class));
+            SUMMED.forEach(each -> values.put(each, metrics.value(each)));
         }
     }
 
@@ -44,8 +54,13 @@ public final class Monitoring {
         count(node);
     }
 
-    /** The messages that full queues have dropped. */
-    public long drops() {
-        return drops.values().stream().mapToLong(Long::longValue).sum();
+    public long total(Metric counter) {
+        return byProcess.values().stream().mapToLong(each -> each.get(counter)).sum();
+    }
+
+    /** The messages that full queues have dropped. Only sinks have a counter of their own. */
+    public long drops(boolean bySinks) {
+        long others = total(Metric.QUEUE_OVERFLOW);
+        return bySinks ? total(Metric.DROPPED_QUEUE_FULL) - others : others;
     }
 }

@@ -25,6 +25,8 @@ public enum Feature {
     LATE_ACKNOWLEDGEMENTS(40, 1),
     /** Clients that wait neither for CONNACK nor for SUBACK. */
     PIPELINING(30, 1),
+    /** Subscribers that reject some messages, and return with another Receive Maximum. */
+    ERRATIC_SUBSCRIBERS(40, 1),
     /** Subscribers at QoS 0, with No Local, and with a Maximum Packet Size. */
     SUBSCRIPTION_OPTIONS(40, 1),
     RETAINED(40, 1),
@@ -54,13 +56,15 @@ public enum Feature {
     /** Queues that outgrow their share of 64 MiB. */
     DISK_BUDGET(2, 3),
     /** Deletes everything at the end, and waits for rows, timers and memory to go. */
-    CLEANUP(30, 1),
+    CLEANUP(75, 1),
     /** With CLEANUP: hours and then weeks pass during faults, and sessions expire instead. */
-    AGING(10, 4),
+    AGING(4, 4),
     /** A work queue that is changed, deleted and created again under load. */
     EDITED_QUEUE(15, 4),
     /** The same for a stream. */
     EDITED_STREAM(15, 4),
+    /** The sink and the bridge are changed under load. */
+    EDITED_CONNECTORS(50, 4),
     /** Streams that compete for a small disk budget. */
     STREAM_BUDGET(15, 3),
     /** Filters that contain their client's ID. */

@@ -1,8 +1,10 @@
 package io.carillon.simulation.random.plan;
 
 import io.carillon.mqtt.packet.MqttVersion;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The configuration keys of a run's nodes. Workloads add their own. */
 public final class Settings {
@@ -53,6 +55,21 @@ public final class Settings {
     public <T> T set(String key, T value) {
         values.put(key, String.valueOf(value));
         return value;
+    }
+
+    /** Returns the removed settings, without the prefix. */
+    public Map<String, String> removeBelow(String prefix) {
+        Map<String, String> removed = new TreeMap<>();
+        for (String key : List.copyOf(values.keySet())) {
+            if (key.startsWith(prefix)) {
+                removed.put(key.substring(prefix.length()), values.remove(key));
+            }
+        }
+        return removed;
+    }
+
+    public @Nullable String get(String key) {
+        return values.get(key);
     }
 
     public boolean has(String key) {

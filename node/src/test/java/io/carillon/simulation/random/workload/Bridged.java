@@ -1,6 +1,7 @@
 package io.carillon.simulation.random.workload;
 
 import io.carillon.bridge.BridgeState;
+import io.carillon.connector.ConnectorKind;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.simulation.random.check.Baseline;
 import io.carillon.simulation.random.check.DeliveryCheck;
@@ -17,6 +18,7 @@ import io.carillon.simulation.random.plan.Fault;
 import io.carillon.simulation.world.SimCluster;
 import io.carillon.simulation.world.SimNode;
 import io.carillon.simulation.world.SimWan;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -31,6 +33,7 @@ public final class Bridged implements Workload {
     private final String filter;
     private final Client backend;
     private final Client machine;
+    private final ConnectorEdits edits;
     private long startedAt;
     private int connectionsAtStart;
 
@@ -57,6 +60,7 @@ public final class Bridged implements Workload {
         run.settings.draw("bridges.hq.protocol", "5", "3.1.1");
         run.settings.sometimes("bridges.hq.keepAlive", "5s", "20s");
         run.settings.sometimes("bridges.hq.maxInflight", 1, 5);
+        edits = new ConnectorEdits(run, ConnectorKind.BRIDGE, "hq");
         backend = new Client(run, "backend").subscribe(filter, QoS.EXACTLY_ONCE);
         backend.options.node = () -> remote;
         machine = clients.persistent("machine").subscribe(COMMANDS, QoS.EXACTLY_ONCE);
@@ -65,6 +69,7 @@ public final class Bridged implements Workload {
     @Override
     public void prepare() {
         remote.start();
+        edits.create();
         backend.goOnline();
         if (!run.world.passUntil(
                 30_000, () -> backend.isServed() && states().anyMatch(BridgeState::isConnected))) {
@@ -76,6 +81,7 @@ public final class Bridged implements Workload {
     @Override
     public void start() {
         startedAt = run.now();
+        edits.vary("maxInflight", List.of("1", "5", "20"));
         connectionsAtStart = link.connections();
         run.repeat(
                 500,

@@ -46,6 +46,7 @@ public final class Jobs implements Workload {
     private final Inbox finished = new Inbox();
     private final JobAttempts attempts;
     private final Set<Integer> failed = new HashSet<>();
+    private final Inbox offered = new Inbox();
     private final Inbox started = new Inbox();
 
     private final Growth growth;
@@ -96,7 +97,7 @@ public final class Jobs implements Workload {
                                     "$share/jobs/" + source.filters().covering(),
                                     QoS.AT_LEAST_ONCE);
             worker.options.processingMillis = run.plan.pick(worker + " processing", 0, 20, 200);
-            worker.onMessage = job -> attempts.received(worker, job);
+            worker.onMessage = job -> receive(worker, job);
             worker.processor = job -> work(worker, job);
             workers.add(worker);
         }
@@ -251,5 +252,39 @@ public final class Jobs implements Workload {
                 job -> filters.matches(job) && !run.mayHaveExpired(job, run.now()),
                 queue,
                 filters::matches);
+        checkExpiringJobs(findings);
+    }
+
+    /** A job that was overtaken before its expiry has reached a worker. */
+    private void checkExpiringJobs(Findings findings) {
+        new DeliveryCheck(run, findings, "the workers", offered)
+                .noLoss(
+                        job ->
+                                job.isImmediate()
+                                        && filters.matches(job)
+                                        && run.mayHaveExpired(job, run.now())
+                                        && (sticky || !run.plan.has(Feature.PARTITIONS))
+                                        && wasOvertakenInTime(job)
+                                        && attempts.wereWorkersSteady(
+                                                job.sentAt, job.earliestExpiry() + 1_000)
+                                        && !queue.mayHaveBeenFull(
+                                                run, job, finished, filters::matches));
+    }
+
+    private boolean wasOvertakenInTime(Published job) {
+        return offered.all().stream()
+                .anyMatch(
+                        later ->
+                                later.message.sentAt > job.routedBy()
+                                        && later.message.topic.equals(job.topic)
+                                        && later.message.source.equals(job.source)
+                                        && !run.mayHaveExpired(job, later.at + 1_000));
+    }
+
+    private void receive(Client worker, Publish packet) {
+        attempts.received(worker, packet);
+        if (run.identify(packet.message()) instanceof Published job) {
+            offered.add(new Delivery(job, job.qos, false, 0, run.now()));
+        }
     }
 }

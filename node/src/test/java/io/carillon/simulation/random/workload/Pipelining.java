@@ -105,6 +105,14 @@ public final class Pipelining implements Workload {
                                             .failed(connection.node)
                                             .isCalm(reading.sentAt, until),
                                     Excuse.NODE_FAULT)
+                            // It was never acknowledged, and its sender has gone.
+                            .unless(
+                                    !run.health
+                                            .unready(connection.node)
+                                            .isCalm(
+                                                    reading.sentAt,
+                                                    reading.sentAt + Deadlines.DELIVERY_MILLIS),
+                                    Excuse.NODE_FAULT)
                             .unless(until > reading.sentAt + connectTimeout, Excuse.POSTPONED)
                             .unless(
                                     !reading.qos.acknowledged()

@@ -1,6 +1,9 @@
 package io.carillon.simulation.random.workload;
 
+import static io.carillon.simulation.random.history.Timeline.NEVER;
+
 import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import io.carillon.simulation.random.check.DeliveryCheck;
@@ -200,11 +203,19 @@ public final class Retained implements Workload {
                             .subscribe("+/state/+", QoS.AT_LEAST_ONCE);
             witness.options.node = () -> node;
             trackValues(witness);
+            witness.onMessage = witness.onMessage.andThen(this::checkNotDeleted);
             witness.goOnline();
             witnesses.add(witness);
         }
         readers.addAll(witnesses);
         readers.addAll(mirrors);
+    }
+
+    private void checkNotDeleted(Publish replay) {
+        if (replay.retain() && replay.message().payload().length == 0) {
+            run.findings.report(
+                    Check.P6_RETAINED, "the deletion of", replay.message().topic(), "was retained");
+        }
     }
 
     @Override
@@ -244,12 +255,10 @@ public final class Retained implements Workload {
                     .unless(
                             last.stream().anyMatch(each -> !each.isAcknowledged()),
                             Excuse.CLIENT_LINK)
-                    .unlessKnown(
-                            last.size() > 1
-                                    && last.stream().anyMatch(each -> leaves(each, value))
-                                    && last.stream()
-                                            .anyMatch(each -> leaves(each, stored.getFirst())),
-                            Check.KNOWN_CONCURRENT_RETAINED)
+                    .unless(
+                            last.stream().anyMatch(each -> leaves(each, value))
+                                    && mayLackCorrection(mirror, last),
+                            Excuse.RACE)
                     .require(
                             value.equals(stored.getFirst()),
                             mirror,
@@ -260,6 +269,28 @@ public final class Retained implements Workload {
                             "is retained, of",
                             last);
         }
+    }
+
+    /**
+     * A cluster corrects the concurrent writes of different clients from memory, so not for a
+     * session that goes offline or changes its leader meanwhile. Retain Handling 2 declines stored
+     * values.
+     */
+    private boolean mayLackCorrection(Client mirror, List<Published> last) {
+        if (run.plan.nodes() == 1
+                || last.stream().map(each -> each.origin.clientId()).distinct().count() < 2) {
+            return false;
+        }
+        long from = last.getFirst().sentAt;
+        long storedBy = last.stream().mapToLong(each -> each.acknowledgedAt).max().orElseThrow();
+        long correctedBy =
+                mirror.session().connectionAt(from) instanceof Connection connection
+                        ? connection.deadlines.deliveredBy(storedBy)
+                        : NEVER;
+        return mirror.filters.getFirst().retainHandling == RetainHandling.NEVER
+                || mirror.options.isPersistent()
+                        && (correctedBy == NEVER
+                                || !run.health.shardOf(mirror.id).isCalm(from, correctedBy));
     }
 
     private static boolean leaves(Published write, Optional<Published> value) {

@@ -1,5 +1,6 @@
 package io.carillon.simulation.random.workload;
 
+import io.carillon.connector.ConnectorKind;
 import io.carillon.simulation.random.check.Baseline;
 import io.carillon.simulation.random.check.DeliveryCheck;
 import io.carillon.simulation.random.check.QueueModel;
@@ -12,6 +13,7 @@ import io.carillon.simulation.random.plan.Feature;
 import io.carillon.simulation.random.sink.ModelDatabase;
 import io.carillon.simulation.random.sink.SimSinks;
 import io.carillon.sink.api.SinkMessage;
+import java.util.List;
 import java.util.function.Predicate;
 
 /** A sink whose target has outages. */
@@ -26,6 +28,7 @@ public final class Sink implements Workload {
     private final SimSinks sinks;
     private final ModelDatabase database = new ModelDatabase();
     private final QueueModel queue;
+    private final ConnectorEdits edits;
     private final Inbox target = new Inbox();
 
     public Sink(RunContext run, SimSinks sinks) {
@@ -46,11 +49,15 @@ public final class Sink implements Workload {
             run.settings.draw("sinks.archive.parallel", 1, 2);
         }
 
-        run.limitedFilters.addAll(filters.each());
+        if (slows && !source.isStream()) {
+            QueueModel.limit(run, capacity, Long.MAX_VALUE, target, filters::matches);
+        }
+        edits = new ConnectorEdits(run, ConnectorKind.SINK, "archive");
     }
 
     @Override
     public void prepare() {
+        edits.create();
         sinks.awaitQueues("archive");
         growth =
                 new Growth(
@@ -86,6 +93,7 @@ public final class Sink implements Workload {
             growth.start();
         }
         database.startOutages(run);
+        edits.vary("batch.maxMessages", List.of("3", "20", "500"));
     }
 
     @Override
@@ -103,7 +111,8 @@ public final class Sink implements Workload {
                 message ->
                         message.transmissions == 1
                                 || !queue.mayHaveBeenFull(run, message, target, matches));
-        check.noLoss(matches.and(message -> !mayHaveExpiredInStream(message)), queue, matches);
+        check.noLossInSink(
+                matches.and(message -> !mayHaveExpiredInStream(message)), queue, matches);
     }
 
     /**

@@ -97,6 +97,8 @@ public final class Subscribers implements Workload {
                         Workload.drawQos(run.plan, client.id)));
         client.options.processingMillis = run.plan.pick(client + " processing", 0, 0, 0, 20);
         client.sometimesLate();
+        client.options.erratic =
+                run.plan.has(Feature.ERRATIC_SUBSCRIBERS) && client.options.version.hasProperties();
     }
 
     @Override

@@ -1,0 +1,111 @@
+package io.carillon.simulation.random.check;
+
+import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.Findings;
+import io.carillon.simulation.world.SimNode;
+import java.lang.reflect.Field;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The collections and counters of work in progress are empty once everything is deleted. A leak in
+ * one of them would take days to reach its limit, and then stall the node.
+ */
+final class Leftovers {
+    /** Each line has a class and its fields. Names that no longer exist are ignored. */
+    private static final String IN_PROGRESS =
+            """
+            AccessReview lookups sweeps
+            Applier ownApplied
+            Blocks changed open
+            Broadcasts blocks heapBytes pending pendingByPublisher pinnedBytes
+            ConnectAdmission inFlight queued
+            CutBack cuts
+            DeferredPublications waiting waitingBytes
+            DeliveryBudget backlog
+            DeliveryGate waiting waitingBytes
+            DeliverySender inFlight unsent
+            DeliveryStream bytes
+            EvictedSessions routed subscribers
+            EvictedStore otherRows progress removed updated
+            Evictor awaitingFinalize ended reloaded
+            ExactlyOncePublishes held heldBytes
+            FanOut filters
+            HeldAcknowledgements bytes held
+            HeldQos0 bytes counts
+            HoldingQueues all byGroup
+            JobStore cachedBytes
+            JobTable dead delayed heapBytes jobs
+            Journal waiters
+            Loans loans
+            LocatingQueue byPublisher bytes storing
+            LoopMemory backlogBytes lookaheadBytes unfinishedBytes
+            OutboxSender inflight inflightBytes unsent
+            PageMemory keptBytes transitBytes
+            PageScheduler overdue queued
+            PartitionOrder heldBytes publishers waiting
+            PendingCommits publicationsWaiting
+            PendingRetained waiting
+            PublishGate behind waiting waitingBytes
+            PublisherBrake held
+            QueueMemory queuedBytes queues references usedBytes
+            QueueTail bytes entries
+            ReadAccess histories historyBytes
+            ReadAhead bytes messages
+            RemoteRetained windows
+            RetainedConflicts conflicts
+            RetainedLocator waiting
+            SendScheduler due
+            ShardInbox held stalledInboxes
+            ShardMetrics subscriptionsEvicted
+            ShardOutbox batch unanswered
+            SpilledJobs byKey bytes failures
+            StickyBacklog held shares stuck
+            StoredQueues pins readAheadBytes
+            StreamReaders awaitingStart unconfirmed
+            SummaryPages pages transitional
+            WorkerPool byAttachment workers
+            """;
+
+    private static final ClassValue<List<Field>> FIELDS =
+            new ClassValue<>() {
+                @Override
+                protected List<Field> computeValue(Class<?> type) {
+                    List<String> names =
+                            IN_PROGRESS
+                                    .lines()
+                                    .filter(line -> line.startsWith(type.getSimpleName() + " "))
+                                    .flatMap(line -> Stream.of(line.split(" ")))
+                                    .toList();
+                    return Stream.of(type.getDeclaredFields())
+                            .filter(each -> names.contains(each.getName()))
+                            .filter(Field::trySetAccessible)
+                            .toList();
+                }
+            };
+
+    private Leftovers() {}
+
+    static void check(Object part, SimNode node, Findings findings) {
+        for (Field field : FIELDS.get(part.getClass())) {
+            long left =
+                    switch (HeapCensus.read(field, part)) {
+                        case Collection<?> collection -> collection.size();
+                        case Map<?, ?> map -> map.size();
+                        case Number number -> number.longValue();
+                        case null, default -> 0;
+                    };
+            if (left != 0) {
+                findings.report(
+                        Check.BASELINE,
+                        node,
+                        "is idle, but",
+                        part.getClass().getSimpleName() + "." + field.getName(),
+                        "has",
+                        left);
+            }
+        }
+    }
+}

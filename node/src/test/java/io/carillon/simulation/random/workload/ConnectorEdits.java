@@ -1,0 +1,57 @@
+package io.carillon.simulation.random.workload;
+
+import io.carillon.connector.ConnectorKind;
+import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.plan.Feature;
+import io.carillon.simulation.world.SimOperator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Moves a sink or bridge from the configuration to the metadata store, and changes it under load.
+ */
+final class ConnectorEdits {
+    private final RunContext run;
+    private final ConnectorKind<?> kind;
+    private final String name;
+
+    /** Empty if the run does not edit it. */
+    private final Map<String, String> settings;
+
+    ConnectorEdits(RunContext run, ConnectorKind<?> kind, String name) {
+        this.run = run;
+        this.kind = kind;
+        this.name = name;
+        // The restored cluster of CONSUMERS has neither its target nor its remote broker.
+        settings =
+                run.plan.has(Feature.EDITED_CONNECTORS) && !run.plan.has(Feature.CONSUMERS)
+                        ? run.settings.removeBelow(kind.prefix(name))
+                        : Map.of();
+    }
+
+    void create() {
+        if (!settings.isEmpty()) {
+            run.await(this::put);
+        }
+    }
+
+    /**
+     * Each change restarts it. One that fails may still take effect, so all values must be valid.
+     */
+    void vary(String key, List<String> values) {
+        if (!settings.isEmpty()) {
+            run.repeat(
+                    6_000,
+                    () -> {
+                        settings.put(key, run.any(values));
+                        put();
+                    });
+        }
+    }
+
+    private CompletableFuture<Void> put() {
+        run.trace.add("the", kind.noun(), name, "becomes", settings);
+        return new SimOperator(run.anyReadyNode()).define(kind, name, settings);
+    }
+}
