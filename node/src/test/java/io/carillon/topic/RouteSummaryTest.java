@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class RouteSummaryTest {
     private final TopicTrie trie = new TopicTrie();
 
-    private static String page(long session, String filter) {
+    static String page(long session, String filter) {
         Subscription subscription =
                 new Subscription(
                         TopicFilter.of(filter), SubscriptionOptions.of(QoS.AT_LEAST_ONCE), 0);

@@ -159,16 +159,15 @@ public final class TrieRaces {
 
     /** A summarized route stays visible while its reference count changes. */
     public static final class SummarizedRoute extends OnTrie {
-        private final RemoteSubscribers peer = new RemoteSubscribers(3, "peer") {};
-        private final Subscription route = to("a/b");
+        private final String added = RouteSummaryTest.page(2, "a/b");
 
         public SummarizedRoute() {
-            assertNotEquals(RouteSummary.DECLINED, trie.summarize(peer, route.filter()));
+            trie.summarize(3, RouteSummaryTest.page(1, "a/b"), RouteSummary.Origin.PEER, true);
         }
 
         @Override
         protected void first() {
-            trie.release(peer, trie.summarize(peer, route.filter()), null);
+            trie.summarize(3, added, RouteSummary.Origin.PEER, true);
         }
 
         @Override

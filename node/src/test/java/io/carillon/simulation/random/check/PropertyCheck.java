@@ -49,6 +49,11 @@ public record PropertyCheck(RunContext run, Findings findings, Client client) {
                     Math.max(Math.min(sent.acceptedBy(), delivery.at) + interval, delivery.at);
             findings.owe(Obligation.MESSAGE_EXPIRY)
                     .unless(!connection.link.isCalm(delivery.at, delivery.at), Excuse.CLIENT_LINK)
+                    // The interval was encoded before the packet waited for this slow client.
+                    .unless(
+                            run.settings.pacesByAcknowledgements()
+                                    && client.options.processingMillis > 0,
+                            Excuse.CLIENT_LINK)
                     .unless(sent.transmissions > 1, Excuse.RACE)
                     .require(
                             expiresAt > sent.sentAt + interval - slack
