@@ -33,7 +33,7 @@ spec:
           env:
             - {name: CARILLON_NODE_NAME, value: {{ $name }}-0}
             - {name: CARILLON_NODE_DATADIR, value: /var/lib/carillon}
-            - {name: CARILLON_CLUSTER_SHARDS, value: {{ $config.cluster.shards | default $config.cluster.initialShards | quote }}}
+            - {name: CARILLON_CLUSTER_SHARDS, value: {{ eq (toString $config.cluster.shards) "auto" | ternary "" $config.cluster.shards | default $config.cluster.initialShards | default "auto" | quote }}}
             - {name: CARILLON_MQTT_QUEUE_QOS0WHILEOFFLINE, value: {{ (($config.mqtt).queue).qos0WhileOffline | default false | quote }}}
             - {name: CARILLON_JAVA_OPTS, value: {{ include "carillon.javaSizes" . | quote }}}
           resources: {{- toYaml .Values.resources | nindent 12 }}

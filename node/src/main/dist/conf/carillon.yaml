@@ -609,8 +609,8 @@ cluster:
   #lanes: 4 # example
   # Names of all nodes that bootstrap the cluster; defaults to the first nodes that join. Alias: cluster.initialMembers
   #founders: node-1, node-2, node-3 # example
-  # This node's failure domain, such as the availability zone eu-central-1a or a rack; replicas are spread across zones. auto is the environment variable POD_ZONE, if it is set
-  #zone: auto
+  # This node's failure domain, such as an availability zone or rack; replicas are spread across zones. Defaults to the environment variable POD_ZONE
+  #zone: eu-central-1a # example
   # Maximum bytes per second that this node sends in snapshot transfers to rebuild replicas. Alias: cluster.rebuildBytesPerSecond
   #fillBytesPerSecond: 32MiB
   # Interval between consistency checks of a shard's replicas

@@ -187,7 +187,7 @@ public record CarillonConfig(
         return new CarillonConfig(
                 Collections.unmodifiableMap(settings),
                 KEYS.all().stream()
-                        .filter(key -> key.defaulting() == Key.Default.ADAPTIVE)
+                        .filter(Key::adapts)
                         .map(Key::path)
                         .filter(path -> !values.origin(path).equals(Origin.DEFAULT))
                         .collect(Collectors.toUnmodifiableSet()),

@@ -1,5 +1,6 @@
 package io.carillon.config;
 
+import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -71,16 +72,7 @@ final class DocumentedExamplesTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("examples")
     void passesTheCheck(String page, String yaml) throws ConfigException {
-        CarillonConfig config =
-                Configs.read(
-                        FILE.matcher(yaml)
-                                .replaceAll(
-                                        each ->
-                                                "$1: "
-                                                        + directory.resolve(
-                                                                sample(
-                                                                        each.group(1),
-                                                                        each.group(2)))));
+        CarillonConfig config = Configs.read(withSampleFiles(yaml));
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream printer = new PrintStream(output, true, UTF_8);
 
@@ -90,7 +82,23 @@ final class DocumentedExamplesTest {
                 () -> page + ": " + output.toString(UTF_8));
     }
 
-    private static String sample(String key, String path) {
+    @ParameterizedTest(name = "{0}")
+@MethodSource("examples")
+void printedAndReadBackPrintsTheSame(String page, String yaml) throws ConfigException {
+String printed = printWithoutOrigins(withSampleFiles(yaml));
+
+assertEquals(printed, printWithoutOrigins(printed), page);
+}
+
+private static String printWithoutOrigins(String yaml) throws ConfigException {
+return Configs.effective(yaml, Map.of()).toYaml().replaceAll(" # .*, line \\d+", "");
+}
+
+private static String withSampleFiles(String yaml) {
+return FILE.matcher(yaml).replaceAll(each -> "$1: " + directory.resolve(sample(each.group(1), each.group(2))));
+}
+
+private static String sample(String key, String path) {
         return switch (key) {
             case "authority", "clientCa", "keysCa" -> "ca";
             case "passwordFile", "clientSecretFile", "keysTokenFile" -> "secret";

@@ -109,7 +109,7 @@ final class ReferenceFileTest {
         // A sink has its password or a file with it.
         CarillonConfig config = Configs.read(yaml.replace(" password: secret", ""));
         CarillonConfig defaults = Configs.read("");
-        assertEquals(Set.of(), config.given());
+        assertEquals(Set.of("cluster.zone"), config.given()); // an example, not a default
         assertEquals("node-1", config.get(NodeKeys.NAME));
         assertEquals(defaults.listeners().get("tcp"), config.listeners().get("tcp"));
         assertEquals(defaults.listeners().get("websocket"), config.listeners().get("websocket"));

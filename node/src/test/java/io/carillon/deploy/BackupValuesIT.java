@@ -1,5 +1,7 @@
 package io.carillon.deploy;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
@@ -135,12 +137,13 @@ final class BackupValuesIT {
         assertEquals("32", job.environment().get("CARILLON_CLUSTER_SHARDS"));
     }
 
-    @Test
-    void aRestoreAlsoUsesShardsThatExistingClustersIgnore() throws IOException {
+    @ParameterizedTest
+@ValueSource(strings = {"{}", "{cluster: {shards: auto}}"})
+void aRestoreAlsoUsesShardsThatExistingClustersIgnore(String config) throws IOException {
         Chart chart =
                 Chart.render(
                         folder,
-                        "{restore: {claimName: c, file: a.zip}, cluster: {shards: 128, keepStoredShards: true}}");
+                        "{restore: {claimName: c, file: a.zip}, cluster: {shards: 128, keepStoredShards: true}, config: %s}".formatted(config));
 
         var job = chart.get(V1Job.class, "carillon-restore").getSpec().getTemplate().getSpec();
         assertEquals("128", new NodePod(chart, job).environment().get("CARILLON_CLUSTER_SHARDS"));

@@ -85,8 +85,7 @@ public final class ClusterKeys {
                     "Names of all nodes that bootstrap the cluster; defaults to the first nodes that join."
                             + " Alias: cluster.initialMembers");
 
-    public static final Key<String> ZONE =
-            KEYS.adaptive(
+    public static final Key<String> ZONE = KEYS.detected(
                     KEYS.optional(
                             "cluster.zone",
                             Types.text(
@@ -94,7 +93,7 @@ public final class ClusterKeys {
                                     "a zone: 1 to 63 letters, digits, '.', '_', '/' or '-', the first a"
                                             + " letter or digit"),
                             "eu-central-1a",
-                            "This node's failure domain, such as the availability zone eu-central-1a or a rack; replicas are spread across zones. auto is the environment variable POD_ZONE, if it is set"));
+                            "This node's failure domain, such as an availability zone or rack; replicas are spread across zones. Defaults to the environment variable POD_ZONE"));
 
     public static final Key<Long> FILL_BYTES_PER_SECOND =
             KEYS.of(

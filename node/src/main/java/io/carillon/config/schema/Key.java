@@ -31,8 +31,9 @@ public record Key<T>(
         /** Computed at startup from the host or other keys; setting that value changes nothing. */
         DERIVED,
         /** Behaves unlike any value that can be set. */
-        ADAPTIVE
-    }
+        ADAPTIVE,
+/** Like {@link #ADAPTIVE}, for a name that the host supplies: {@code auto} is a name too. */
+DETECTED }
 
     public Key(
             String path,
@@ -54,8 +55,10 @@ public record Key<T>(
     }
 
     public boolean takesAuto() {
-        return defaulting != Default.FIXED;
-    }
+        return defaulting == Default.DERIVED || defaulting == Default.ADAPTIVE; }
+
+/** Whether setting the key to its effective value differs from omitting it. */
+public boolean adapts() { return defaulting == Default.ADAPTIVE || defaulting == Default.DETECTED; }
 
     public boolean isAuto(@Nullable String text) {
         return takesAuto() && AUTO.equals(text);

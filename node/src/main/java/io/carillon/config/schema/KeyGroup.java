@@ -58,7 +58,10 @@ public final class KeyGroup {
         return replace(key, Key.Default.DERIVED);
     }
 
-    private <T> Key<T> replace(Key<T> key, Key.Default defaulting) {
+    /** Marks the default of a declared key as {@link Key.Default#DETECTED}. */
+public <T> Key<T> detected(Key<T> key) { return replace(key, Key.Default.DETECTED); }
+
+private <T> Key<T> replace(Key<T> key, Key.Default defaulting) {
         Key<T> marked =
                 new Key<>(
                         key.path(),
