@@ -121,8 +121,11 @@ public final class EffectiveConfig {
             yaml.entry(path, Key.AUTO, YamlWriter.Style.ACTIVE, "based on " + base);
         } else {
             String text = YamlWriter.value(value, key.display(value));
-            YamlWriter.Style style = !given && key.adapts() ? YamlWriter.Style.KEY_COMMENTED : YamlWriter.Style.ACTIVE;
-yaml.entry(path, text, style, given ? origin.text() : "");
+            YamlWriter.Style style =
+                    !given && key.adapts()
+                            ? YamlWriter.Style.KEY_COMMENTED
+                            : YamlWriter.Style.ACTIVE;
+            yaml.entry(path, text, style, given ? origin.text() : "");
         }
     }
 }

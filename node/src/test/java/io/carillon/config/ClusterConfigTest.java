@@ -36,21 +36,27 @@ final class ClusterConfigTest {
     }
 
     @Test
-void aZoneMayBeNamedAuto() throws ConfigException {
-CarillonConfig config = Configs.effective("cluster: {zone: auto}", Map.of("POD_ZONE", "east")).config();
+    void aZoneMayBeNamedAuto() throws ConfigException {
+        CarillonConfig config =
+                Configs.effective("cluster: {zone: auto}", Map.of("POD_ZONE", "east")).config();
 
-assertEquals("auto", config.get(ClusterKeys.ZONE));
-assertTrue(config.isGiven(ClusterKeys.ZONE));
-}
+        assertEquals("auto", config.get(ClusterKeys.ZONE));
+        assertTrue(config.isGiven(ClusterKeys.ZONE));
+    }
 
-@Test
-void aPrintedConfigurationDoesNotPinThePodsZone() throws ConfigException {
-String printed = Configs.effective("", Map.of("POD_ZONE", "east")).toYaml();
+    @Test
+    void aPrintedConfigurationDoesNotPinThePodsZone() throws ConfigException {
+        String printed = Configs.effective("", Map.of("POD_ZONE", "east")).toYaml();
 
-assertEquals("west", Configs.effective(printed, Map.of("POD_ZONE", "west")).config().get(ClusterKeys.ZONE));
-}
+        assertEquals(
+                "west",
+                Configs.effective(printed, Map.of("POD_ZONE", "west"))
+                        .config()
+                        .get(ClusterKeys.ZONE));
+    }
 
-@Test void aliasesSetTheSameKeys() throws ConfigException {
+    @Test
+    void aliasesSetTheSameKeys() throws ConfigException {
         CarillonConfig config =
                 Configs.effective(
                                 "cluster: {initialMembers: [n1, n2, n3], fillBytesPerSecond: 1MiB}",

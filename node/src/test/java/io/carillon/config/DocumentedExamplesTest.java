@@ -1,6 +1,5 @@
 package io.carillon.config;
 
-import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.bouncycastle.cert.jcajce.JcaX509v2CRLBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
@@ -83,22 +83,24 @@ final class DocumentedExamplesTest {
     }
 
     @ParameterizedTest(name = "{0}")
-@MethodSource("examples")
-void printedAndReadBackPrintsTheSame(String page, String yaml) throws ConfigException {
-String printed = printWithoutOrigins(withSampleFiles(yaml));
+    @MethodSource("examples")
+    void printedAndReadBackPrintsTheSame(String page, String yaml) throws ConfigException {
+        String printed = printWithoutOrigins(withSampleFiles(yaml));
 
-assertEquals(printed, printWithoutOrigins(printed), page);
-}
+        assertEquals(printed, printWithoutOrigins(printed), page);
+    }
 
-private static String printWithoutOrigins(String yaml) throws ConfigException {
-return Configs.effective(yaml, Map.of()).toYaml().replaceAll(" # .*, line \\d+", "");
-}
+    private static String printWithoutOrigins(String yaml) throws ConfigException {
+        return Configs.effective(yaml, Map.of()).toYaml().replaceAll(" # .*, line \\d+", "");
+    }
 
-private static String withSampleFiles(String yaml) {
-return FILE.matcher(yaml).replaceAll(each -> "$1: " + directory.resolve(sample(each.group(1), each.group(2))));
-}
+    private static String withSampleFiles(String yaml) {
+        return FILE.matcher(yaml)
+                .replaceAll(
+                        each -> "$1: " + directory.resolve(sample(each.group(1), each.group(2))));
+    }
 
-private static String sample(String key, String path) {
+    private static String sample(String key, String path) {
         return switch (key) {
             case "authority", "clientCa", "keysCa" -> "ca";
             case "passwordFile", "clientSecretFile", "keysTokenFile" -> "secret";

@@ -1,7 +1,5 @@
 package io.carillon.deploy;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
@@ -23,6 +21,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The backup CronJob, its script and alert, and the restore Job. */
 @Tag("programs")
@@ -138,12 +138,13 @@ final class BackupValuesIT {
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"{}", "{cluster: {shards: auto}}"})
-void aRestoreAlsoUsesShardsThatExistingClustersIgnore(String config) throws IOException {
+    @ValueSource(strings = {"{}", "{cluster: {shards: auto}}"})
+    void aRestoreAlsoUsesShardsThatExistingClustersIgnore(String config) throws IOException {
         Chart chart =
                 Chart.render(
                         folder,
-                        "{restore: {claimName: c, file: a.zip}, cluster: {shards: 128, keepStoredShards: true}, config: %s}".formatted(config));
+                        "{restore: {claimName: c, file: a.zip}, cluster: {shards: 128, keepStoredShards: true}, config: %s}"
+                                .formatted(config));
 
         var job = chart.get(V1Job.class, "carillon-restore").getSpec().getTemplate().getSpec();
         assertEquals("128", new NodePod(chart, job).environment().get("CARILLON_CLUSTER_SHARDS"));

@@ -1,13 +1,13 @@
 package io.carillon.node;
 
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,39 +24,40 @@ final class CarillonctlScriptTest {
     @TempDir Path home;
 
     @BeforeEach
-void install() throws Exception {
+    void install() throws Exception {
         for (String file : List.of("bin/carillonctl", "lib/java-home.sh")) {
             Files.createDirectories(home.resolve(file).getParent());
             Files.copy(Path.of("src/main/dist", file), home.resolve(file));
         }
         Files.createFile(home.resolve("lib/carillon-cli-1.jar"));
         Files.writeString(home.resolve("release"), "JAVA_VERSION=25\n");
-        assertTrue(Files.writeString(home.resolve("bin/java"), JAVA).toFile().setExecutable(true)); }
+        assertTrue(Files.writeString(home.resolve("bin/java"), JAVA).toFile().setExecutable(true));
+    }
 
-@Test
-void theAnnouncementStaysOutOfATokenFile() throws Exception {
-Path tokens = home.resolve("admin-tokens");
+    @Test
+    void theAnnouncementStaysOutOfATokenFile() throws Exception {
+        Path tokens = home.resolve("admin-tokens");
 
-assertEquals(0, script().redirectError(tokens.toFile()).start().waitFor());
-assertEquals("", Files.readString(tokens));
-}
+        assertEquals(0, script().redirectError(tokens.toFile()).start().waitFor());
+        assertEquals("", Files.readString(tokens));
+    }
 
-@ParameterizedTest
-@ValueSource(booleans = {false, true})
-void creatingTheCacheIsAnnouncedOnceAndNeverInTheOutput(boolean merged) throws Exception {
-assertEquals(!merged, errorOutput(merged).contains("creating a startup cache"));
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void creatingTheCacheIsAnnouncedOnceAndNeverInTheOutput(boolean merged) throws Exception {
+        assertEquals(!merged, errorOutput(merged).contains("creating a startup cache"));
         assertEquals("", errorOutput(merged));
     }
 
     private ProcessBuilder script() {
         ProcessBuilder builder =
-                new ProcessBuilder("sh", home.resolve("bin/carillonctl").toString())
-                        ;
+                new ProcessBuilder("sh", home.resolve("bin/carillonctl").toString());
         builder.environment().put("CARILLON_JAVA_HOME", home.toString());
-        return builder; }
+        return builder;
+    }
 
-private String errorOutput(boolean merged) throws Exception {
-Process process = script().redirectErrorStream(merged).start();
+    private String errorOutput(boolean merged) throws Exception {
+        Process process = script().redirectErrorStream(merged).start();
         assertEquals("result\n", process.inputReader().readAllAsString());
         assertEquals(0, process.waitFor());
         return process.errorReader().readAllAsString();

@@ -85,7 +85,8 @@ public final class ClusterKeys {
                     "Names of all nodes that bootstrap the cluster; defaults to the first nodes that join."
                             + " Alias: cluster.initialMembers");
 
-    public static final Key<String> ZONE = KEYS.detected(
+    public static final Key<String> ZONE =
+            KEYS.detected(
                     KEYS.optional(
                             "cluster.zone",
                             Types.text(

@@ -32,8 +32,11 @@ public record Key<T>(
         DERIVED,
         /** Behaves unlike any value that can be set. */
         ADAPTIVE,
-/** Like {@link #ADAPTIVE}, for a name that the host supplies: {@code auto} is a name too. */
-DETECTED }
+        /**
+         * Like {@link #ADAPTIVE}, for a name that the host supplies: {@code auto} is a name too.
+         */
+        DETECTED
+    }
 
     public Key(
             String path,
@@ -55,10 +58,13 @@ DETECTED }
     }
 
     public boolean takesAuto() {
-        return defaulting == Default.DERIVED || defaulting == Default.ADAPTIVE; }
+        return defaulting == Default.DERIVED || defaulting == Default.ADAPTIVE;
+    }
 
-/** Whether setting the key to its effective value differs from omitting it. */
-public boolean adapts() { return defaulting == Default.ADAPTIVE || defaulting == Default.DETECTED; }
+    /** Whether setting the key to its effective value differs from omitting it. */
+    public boolean adapts() {
+        return defaulting == Default.ADAPTIVE || defaulting == Default.DETECTED;
+    }
 
     public boolean isAuto(@Nullable String text) {
         return takesAuto() && AUTO.equals(text);

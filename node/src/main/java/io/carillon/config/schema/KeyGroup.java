@@ -59,9 +59,11 @@ public final class KeyGroup {
     }
 
     /** Marks the default of a declared key as {@link Key.Default#DETECTED}. */
-public <T> Key<T> detected(Key<T> key) { return replace(key, Key.Default.DETECTED); }
+    public <T> Key<T> detected(Key<T> key) {
+        return replace(key, Key.Default.DETECTED);
+    }
 
-private <T> Key<T> replace(Key<T> key, Key.Default defaulting) {
+    private <T> Key<T> replace(Key<T> key, Key.Default defaulting) {
         Key<T> marked =
                 new Key<>(
                         key.path(),
