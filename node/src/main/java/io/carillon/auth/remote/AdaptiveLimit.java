@@ -36,6 +36,7 @@ final class AdaptiveLimit {
     /** Until then, timeouts come from an estimate that was too high, which the answers correct. */
     private long overshootEnd;
 
+    private long lastBusy;
     private int timeoutsSinceAnswer;
 
     /** Extra slots for requests that hang although the service is fast. */
@@ -119,7 +120,9 @@ final class AdaptiveLimit {
         // The second sample replaces the first, which includes the connection setup.
         meanLatency += (latencyNanos - meanLatency) / Math.max(1, samples);
         samples = Math.min(LATENCY_SAMPLES, samples + 1);
-        ceiling = Math.min(max, ceiling + RECOVERY_PER_RESPONSE);
+        lastBusy = othersWait ? now : lastBusy;
+        boolean recovered = now - lastBusy > 2 * timeoutNanos;
+        ceiling = recovered ? max : Math.min(max, ceiling + RECOVERY_PER_RESPONSE);
         // An overloaded service would still be working on the calls that timed out.
         if (latencyNanos < timeoutNanos / 10) {
             hanging = Math.min(HANGING_MAX, hanging + timeoutsSinceAnswer);
@@ -132,6 +135,7 @@ final class AdaptiveLimit {
 
     /** Retires the slot of a call that was rejected or timed out. */
     void overloaded(long now, int stillRunning, boolean timedOut) {
+        lastBusy = now;
         if (timedOut) {
             timeoutsSinceAnswer = Math.min(INITIAL, timeoutsSinceAnswer + 1);
         } else {

@@ -162,6 +162,21 @@ final class CallLimiterTest {
     }
 
     @Test
+    void anOutageDoesNotThrottleALaterBurst() {
+        CallLimiter limiter = CallLimiter.forLogins(256, TIMEOUT, () -> now * 1_000_000);
+        for (int i = 0; i < 20; i++) {
+            limiter.submit(
+                    permit -> in(TIMEOUT, () -> permit.release(CallFailure.TIMEOUT)), () -> {});
+        }
+        in(30_000, () -> limiter.submit(permit -> in(20, () -> permit.release(null)), () -> {}));
+        runUntil(40_000);
+        for (int i = 0; i < 20; i++) {
+            limiter.submit(_ -> calls++, () -> {});
+        }
+        assertEquals(20, calls);
+    }
+
+    @Test
     void clientsThatGiveUpEarlyStillLogIn() {
         patience = 4_000;
         storm(1, 2, 250, 120);
