@@ -88,14 +88,16 @@ final class AdaptiveLimit {
         int answers = responseTimes.size();
         if (answers >= INITIAL && burstAnswers < ESTIMATE_MAX / 2) {
             long spacing = (responseTimes.getLast() - responseTimes.getFirst()) / (answers - 1);
-            // Far closer together than one call takes, they come from parallel workers.
-            spacing = spacing * 2 * INITIAL < baseLatency ? 0 : spacing;
-            calls =
-                    Math.max(
-                            calls,
-                            Math.min(
-                                    window / Math.max(1, spacing),
-                                    (long) GROWTH_PER_ROUND_TRIP * answers));
+            // A wider spacing may be one worker that other nodes keep busy.
+            if (spacing * INITIAL * GROWTH_PER_ROUND_TRIP < timeoutNanos) {
+                long supported =
+                        spacing * 2 * INITIAL < baseLatency
+                                ? ESTIMATE_MAX
+                                : window / Math.max(1, spacing);
+                calls =
+                        Math.max(
+                                calls, Math.min(supported, (long) GROWTH_PER_ROUND_TRIP * answers));
+            }
         }
         return Math.clamp(calls, INITIAL, ESTIMATE_MAX);
     }
