@@ -1,5 +1,6 @@
 package io.carillon.simulation.random.check;
 
+import java.util.concurrent.locks.ReentrantLock;
 import io.carillon.simulation.random.history.Check;
 import io.carillon.simulation.random.history.Findings;
 import io.carillon.simulation.world.SimNode;
@@ -54,9 +55,11 @@ final class Leftovers {
             QueueTail bytes entries
             ReadAccess histories historyBytes
             ReadAhead bytes messages
+            RemoteClients broken
             RemoteRetained windows
             RetainedConflicts conflicts
             RetainedLocator waiting
+            RollCall waiting
             SendScheduler due
             ShardInbox held stalledInboxes
             ShardMetrics subscriptionsEvicted
@@ -89,6 +92,10 @@ final class Leftovers {
     private Leftovers() {}
 
     static void check(Object part, SimNode node, Findings findings) {
+// All loops share one thread here, so a leaked lock blocks none of them.
+if (part instanceof ReentrantLock lock && lock.isLocked()) {
+findings.report(Check.BASELINE, node, "is idle, but holds a lock");
+}
         for (Field field : FIELDS.get(part.getClass())) {
             long left =
                     switch (HeapCensus.read(field, part)) {

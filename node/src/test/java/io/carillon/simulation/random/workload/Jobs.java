@@ -157,7 +157,10 @@ public final class Jobs implements Workload {
             growth.start();
         }
         for (Client worker : workers) {
-            run.repeat(10_000, () -> worker.want(worker.filters.getFirst(), false));
+            // A new subscription would hide that a leader has lost the worker.
+if (run.plan.chance("workers unsubscribe", 50)) {
+run.repeat(10_000, () -> worker.want(worker.filters.getFirst(), false));
+}
             run.every(
                     2_500,
                     () -> {
