@@ -35,9 +35,11 @@ public final class ErrorLog extends TurboFilter {
                     Pattern.compile("checksum mismatch"));
 
     /** No fault explains these, even if the broker only warns and retries. */
-private static final Pattern BUG = Pattern.compile("(NullPointer|ClassCast|OutOfBounds|NoSuchElement|ConcurrentModification)Exception");
+    private static final Pattern BUG =
+            Pattern.compile(
+                    "(NullPointer|ClassCast|OutOfBounds|NoSuchElement|ConcurrentModification)Exception");
 
-private ErrorLog() {}
+    private ErrorLog() {}
 
     public static void watch(RunContext run, Runnable task) {
         synchronized (FILTER) {
@@ -66,18 +68,24 @@ private ErrorLog() {}
         if (format.contains("has had no leader")) {
             run.shardOutages.add(run.now());
         }
-        if (level.isGreaterOrEqual(Level.WARN) && logger.getName().startsWith("io.carillon") || level.equals(Level.ERROR) || run.trace.isEnabled()
+        if (level.isGreaterOrEqual(Level.WARN) && logger.getName().startsWith("io.carillon")
+                || level.equals(Level.ERROR)
+                || run.trace.isEnabled()
                         && level.isGreaterOrEqual(Level.INFO)
                         && logger.getName().startsWith("io.carillon")) {
             FormattingTuple line = MessageFormatter.arrayFormat(format, arguments);
             String text =
                     line.getMessage() + describe(thrown == null ? line.getThrowable() : thrown);
             run.trace.add(level, text);
-            if (level.equals(Level.WARN) && BUG.matcher(text).find() || level.equals(Level.ERROR) && EXPECTED.entrySet().stream()
-                            .noneMatch(
-                                    each ->
-                                            run.health.isUnderFault(each.getKey())
-                                                    && each.getValue().matcher(text).find())) {
+            if (level.equals(Level.WARN) && BUG.matcher(text).find()
+                    || level.equals(Level.ERROR)
+                            && EXPECTED.entrySet().stream()
+                                    .noneMatch(
+                                            each ->
+                                                    run.health.isUnderFault(each.getKey())
+                                                            && each.getValue()
+                                                                    .matcher(text)
+                                                                    .find())) {
                 run.findings.report(Check.ERROR, text, "at", run.now());
             }
         }

@@ -1,6 +1,5 @@
 package io.carillon.simulation.random.check;
 
-import java.util.concurrent.locks.ReentrantLock;
 import io.carillon.simulation.random.history.Check;
 import io.carillon.simulation.random.history.Findings;
 import io.carillon.simulation.world.SimNode;
@@ -8,6 +7,7 @@ import java.lang.reflect.Field;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /**
@@ -92,10 +92,10 @@ final class Leftovers {
     private Leftovers() {}
 
     static void check(Object part, SimNode node, Findings findings) {
-// All loops share one thread here, so a leaked lock blocks none of them.
-if (part instanceof ReentrantLock lock && lock.isLocked()) {
-findings.report(Check.BASELINE, node, "is idle, but holds a lock");
-}
+        // All loops share one thread here, so a leaked lock blocks none of them.
+        if (part instanceof ReentrantLock lock && lock.isLocked()) {
+            findings.report(Check.BASELINE, node, "is idle, but holds a lock");
+        }
         for (Field field : FIELDS.get(part.getClass())) {
             long left =
                     switch (HeapCensus.read(field, part)) {

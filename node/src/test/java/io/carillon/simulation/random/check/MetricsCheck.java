@@ -59,8 +59,8 @@ public record MetricsCheck(RunContext run, Findings findings, List<Client> clien
                                                 .noneMatch(filter -> filter.text.startsWith("$")));
         int kept = run.settings.number("mqtt.sessions.offlineInMemory", 8_192) + run.plan.shards();
         gauge(Metric.SESSIONS_EVICTED, evictable - kept, Long.MAX_VALUE);
-gauge(Metric.SESSIONS, evictable, Long.MAX_VALUE);
-gauge(Metric.SESSIONS_BYTES, evictable, Long.MAX_VALUE);
+        gauge(Metric.SESSIONS, evictable, Long.MAX_VALUE);
+        gauge(Metric.SESSIONS_BYTES, evictable, Long.MAX_VALUE);
     }
 
     private long count(Predicate<Client> counted) {

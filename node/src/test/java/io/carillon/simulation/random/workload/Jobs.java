@@ -158,9 +158,9 @@ public final class Jobs implements Workload {
         }
         for (Client worker : workers) {
             // A new subscription would hide that a leader has lost the worker.
-if (run.plan.chance("workers unsubscribe", 50)) {
-run.repeat(10_000, () -> worker.want(worker.filters.getFirst(), false));
-}
+            if (run.plan.chance("workers unsubscribe", 50)) {
+                run.repeat(10_000, () -> worker.want(worker.filters.getFirst(), false));
+            }
             run.every(
                     2_500,
                     () -> {
