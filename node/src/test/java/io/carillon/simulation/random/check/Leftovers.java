@@ -68,7 +68,7 @@ final class Leftovers {
             StickyBacklog held shares stuck
             StoredQueues pins readAheadBytes
             StreamReaders awaitingStart unconfirmed
-            SummaryPages pages transitional
+            SummaryPages transitional
             WorkerPool byAttachment workers
             """;
 
