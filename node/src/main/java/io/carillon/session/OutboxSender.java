@@ -9,6 +9,7 @@ import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Queued;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -139,11 +140,11 @@ public final class OutboxSender {
         return bypass != null && bypass.follow(packet);
     }
 
-    public void queuedWill(String clientId, long seq) {
+    public void queuedWill(String clientId, Topic topic, long seq) {
         if (wills == null) {
             wills = new UnsentWills();
         }
-        wills.add(clientId, seq);
+        wills.add(clientId, topic, seq);
     }
 
     public @Nullable UnsentWills unsentWills() {

@@ -59,24 +59,26 @@ class WillOrderTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void onlyTheQos0MessagesOfItsClientWaitForAWillBehindAFullWindow(boolean clean) {
+    void onlyTheQos0StatusOfItsClientWaitsForAWillBehindAFullWindow(boolean clean) {
         start(Map.of());
         ScriptedDevice dashboard =
                 new ScriptedDevice(
                                 bed.world(), bed.machine(dashboardNode), "dashboard", clean, 0, 1)
-                        .subscribe();
+                        .subscribe("#");
         ScriptedDevice other =
                 new ScriptedDevice(bed.world(), bed.machine(deviceNode), "other", true, 0, 1);
         dashboard.acknowledges = false;
         other.publish("t", QoS.AT_LEAST_ONCE, false, 4, 7);
         device(deviceNode, true, 0);
-        device(deviceNode, true, 0).publish("t", QoS.AT_MOST_ONCE, true, 4, ONLINE);
+        ScriptedDevice next = device(deviceNode, true, 0);
+        next.publish("t", QoS.AT_MOST_ONCE, true, 4, ONLINE);
+        next.publish("telemetry", QoS.AT_MOST_ONCE, false, 4, 6);
         bed.step(500);
         other.publish("t", QoS.AT_MOST_ONCE, false, 4, 8);
         bed.step(500);
         dashboard.acknowledgeAll();
         bed.step(500);
-        assertEquals(List.of(7, 8, OFFLINE, ONLINE), dashboard.numbers);
+        assertEquals(List.of(7, 6, 8, OFFLINE, ONLINE), dashboard.numbers);
     }
 
     @Test

@@ -216,7 +216,9 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         QoS qos = publication.qos().min(target.qos()); // [MQTT-3.8.4-8] [MQTT3-3.8.4-6]
         // [MQTT-3.3.1-12] [MQTT-3.3.1-13] [MQTT3-3.3.1-9]
         boolean retain = publication.retain() && target.retainAsPublished();
-        if (wills != null && !qos.acknowledged() && wills.has(publication.publisherId())) {
+        if (wills != null
+                && !qos.acknowledged()
+                && wills.has(publication.publisherId(), message.topic())) {
             if (wills.hold(
                     publication.publisherId(),
                     new Publish(message, qos, retain, false, 0, target.identifiers(), 0))) {
@@ -235,7 +237,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         String willOf = publication.willOf();
         if (willOf != null && drop == null && qos.acknowledged() && session.waiting() > 0) {
             wills = Objects.requireNonNullElseGet(wills, UnsentWills::new);
-            wills.add(willOf, session.position() + session.waiting() - 1);
+            wills.add(willOf, message.topic(), session.position() + session.waiting() - 1);
         }
         return drop;
     }

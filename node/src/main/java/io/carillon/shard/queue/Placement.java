@@ -431,7 +431,7 @@ final class Placement {
         String willOf = publication.willOf();
         OutboxSender sender = session.outbox().sender();
         if (willOf != null && qos.acknowledged() && sender != null) {
-            sender.queuedWill(willOf, queued.seq());
+            sender.queuedWill(willOf, message.topic(), queued.seq());
         }
         shard.queues().add(session.row().session(), queued);
         placed.add(new Placed(client, session, queued.seq()));
@@ -447,7 +447,7 @@ final class Placement {
         Outbox outbox = subscriber.session().outbox();
         OutboxSender sender = outbox.sender();
         UnsentWills wills = sender == null ? null : sender.unsentWills();
-        if (wills != null && wills.has(publication.publisherId())) {
+        if (wills != null && wills.has(publication.publisherId(), packet.message().topic())) {
             if (wills.hold(publication.publisherId(), packet)) {
                 seen(publication, client);
             } else {

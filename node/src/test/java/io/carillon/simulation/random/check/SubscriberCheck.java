@@ -169,6 +169,7 @@ record SubscriberCheck(
                 .anyMatch(
                         will ->
                                 will.qos.acknowledged()
+                                        && will.topic.equals(message.topic)
                                         && session.inbox.arrivalOf(will) > message.sentAt
                                         && !session.subscriptions
                                                 .possible(will, message.sentAt)
