@@ -305,6 +305,8 @@ final class Run {
         run.trace.add("cleanup begins");
         workloads.forEach(Workload::cleanUp);
         run.world.pass(15_000);
+        // The faults of AGING make the run active again, which revives the timers of workloads.
+        clients.all().forEach(client -> client.options.reconnects = false);
         clients.all().forEach(client -> client.goOffline(Connection.End.DISCONNECT, NEVER));
         run.world.pass(100);
         // Only sometimes, because a new leader has none of its predecessor's leaks.

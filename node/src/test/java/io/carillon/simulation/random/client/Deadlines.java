@@ -8,6 +8,7 @@ import io.carillon.simulation.random.history.Origin;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.random.history.Timeline;
+import io.carillon.simulation.world.SimAuthService;
 import io.carillon.simulation.world.SimNode;
 import java.util.stream.Stream;
 
@@ -147,10 +148,7 @@ public final class Deadlines implements Origin {
                     case VANISH, TAKEOVER -> keepAlive;
                     case null, default -> 0;
                 };
-        long from =
-                connection.link.afterCalm(connection.endedAt, 0)
-                        + detection
-                        + (connection.wasHeldBack(connection.endedAt) ? HOLD_MILLIS : 0);
+        long from = connection.link.afterCalm(connection.endedAt, 0) + detection + unreadMillis();
         Connection next = connection.successor();
         if (next != null) {
             from = Math.min(from, next.acceptedAt);
@@ -159,6 +157,14 @@ public final class Deadlines implements Origin {
         return run.health.troubled(node()).isCalm(connection.endedAt, deadline)
                 ? deadline
                 : run.health.failover().afterCalm(from, REATTACH_MILLIS);
+    }
+
+    /** The broker reads nothing behind a packet that waits for a queue or an authorization. */
+    private long unreadMillis() {
+        if (client.options.user.equals(SimAuthService.USER)) {
+            return Math.max(0, run.activeUntil - connection.endedAt) + HOLD_MILLIS;
+        }
+        return connection.wasHeldBack(connection.endedAt) ? HOLD_MILLIS : 0;
     }
 
     public long nextAttemptAt() {
