@@ -65,8 +65,13 @@ final class FakeSessions implements SessionOwner {
     @Override
     public void execute(String clientId, long attachment, SessionCommand command) {
         switch (command) {
-            case SessionCommand.Detach(boolean dropWill, long expiry, _) ->
-                    detached.add(new Detached(clientId, attachment, dropWill, expiry));
+            case SessionCommand.Detach(var cause, long expiry, _) ->
+                    detached.add(
+                            new Detached(
+                                    clientId,
+                                    attachment,
+                                    cause != SessionCommand.Detach.Cause.LOST,
+                                    expiry));
             case SubscribeCommand subscribe -> subscribes.add(subscribe);
             case SessionCommand.Packets(var batch, _) -> packets.addAll(batch);
             case NotSent(var items) -> notSent.addAll(items);
