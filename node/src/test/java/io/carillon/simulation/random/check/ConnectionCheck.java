@@ -173,7 +173,7 @@ public record ConnectionCheck(RunContext run, Findings findings, Client client) 
         }
         if (request.answeredAt != NEVER
                 && (message == null
-                        ? request.type.endsWith("ubscribe") && !client.options.lacksPermissions
+                        ? request.type.endsWith("ubscribe") && !client.options.mayBeDenied
                         : !message.forbidden)) {
             findings.owe(Obligation.NO_REJECTION)
                     .unless(

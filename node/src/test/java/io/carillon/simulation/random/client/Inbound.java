@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class Inbound {
     private static final int DEFAULT_WINDOW = 64;
 
+    /** So many messages in one slot are a backlog that drains as fast as commits allow. */
+    private static final int DRAINING_MESSAGES = 40;
+
     private final RunContext run;
     private final Client client;
     private final Options options;
@@ -36,6 +39,8 @@ final class Inbound {
     private long busyUntil;
     private long busySince;
     private long lastResentAt;
+    private long slot;
+    private int messagesInSlot;
 
     Inbound(RunContext run, Client client, Connection connection) {
         this.run = run;
@@ -74,6 +79,7 @@ final class Inbound {
                 "as",
                 packetId,
                 publish.dup() ? "DUP" : "");
+        noteDraining();
         checkIdentifier(publish, message);
         checkRetransmission(publish, message);
         checkTopic(publish.message().topic().name());
@@ -123,6 +129,14 @@ final class Inbound {
         run.world.in(doneAt - run.now(), () -> acknowledge(publish));
     }
 
+    private void noteDraining() {
+        messagesInSlot = run.now() / SLOT_MILLIS == slot ? messagesInSlot + 1 : 1;
+        slot = run.now() / SLOT_MILLIS;
+        if (messagesInSlot == DRAINING_MESSAGES) {
+            full.disturb(run.now(), run.now());
+        }
+    }
+
     /** An identifier in use returns only on a later connection, with DUP and the same message. */
     private void checkIdentifier(Publish publish, @Nullable Published message) {
         Delivery open = client.session().byPacketId.get(publish.packetId());
@@ -151,7 +165,7 @@ final class Inbound {
                 && open.message.equals(message)
                 && message.transmissions == 1
                 && !message.retain
-                && !options.lacksPermissions
+                && !options.mayBeDenied
                 && !options.mayBeDisconnected) {
             long firstAt = client.session().inbox.arrivalOf(message);
             if (firstAt < lastResentAt

@@ -79,8 +79,8 @@ public final class Options {
     /** Whether it depends on a service that fails, so that it may be delayed or disconnected. */
     public boolean mayBeDisconnected;
 
-    /** Whether the ACL may deny its subscriptions. */
-    public boolean lacksPermissions;
+    /** Whether its subscriptions may be rejected, for example by the ACL. */
+    public boolean mayBeDenied;
 
     public @Nullable Supplier<SimNode> node;
 

@@ -32,6 +32,7 @@ public final class EditedStream extends EditedDefinition {
         super(run, clients, ConnectorKind.STREAM, "logged");
         this.clients = clients;
         follower = clients.persistent("logged-follower");
+        follower.options.mayBeDenied = true; // while the stream is deleted
     }
 
     @Override

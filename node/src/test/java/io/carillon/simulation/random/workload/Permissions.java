@@ -57,14 +57,14 @@ public final class Permissions implements Workload {
             tenants.addAll(List.of(clients.persistent("tenant1"), clients.clean("tenant2")));
             for (Client tenant : tenants) {
                 tenant.options.user = "tenant";
-                tenant.options.lacksPermissions = true;
+                tenant.options.mayBeDenied = true;
                 tenant.options.processingMillis = run.plan.pick(tenant + " processing", 0, 100);
                 QoS qos = Workload.drawQos(run.plan, tenant.id);
                 tenant.subscribe("data/0", qos).subscribe("data/1", qos);
             }
             intruder = clients.persistent("intruder");
             intruder.options.user = "intruder";
-            intruder.options.lacksPermissions = true;
+            intruder.options.mayBeDenied = true;
             Stream.of("data/#", "$share/g/data/+", "$share/jobs/data/+", "$stream/history/#")
                     .forEach(filter -> intruder.subscribe(filter, QoS.AT_LEAST_ONCE));
         }
