@@ -26,6 +26,8 @@ record SubscriberCheck(
     /** A delayed message may be this much later. */
     private static final long TIMER_MILLIS = 1_500;
 
+    private static final long CONGESTED_BYTES = 128 << 10;
+
     void check() {
         Inbox inbox = session.inbox;
         Subscriptions subscriptions = session.subscriptions;
@@ -154,6 +156,7 @@ record SubscriberCheck(
                                 || run.mayHaveExpired(message, deadline),
                         Excuse.POSTPONED)
                 .unless(mayBeFull(message), Excuse.FULL_QUEUE)
+                .unless(mayBeCongested(connection, sentAt), Excuse.CLIENT_LINK)
                 .require(
                         session.inbox.arrivalOf(message) <= deadline,
                         connection,
@@ -277,6 +280,18 @@ record SubscriberCheck(
                 || !run.health
                         .shardOf(client.id)
                         .isCalm(delivery.acknowledgedAt, handledBy + Deadlines.DELIVERY_MILLIS);
+    }
+
+    /** Beyond {@code mqtt.outbound.maxBytes}, a slow reader loses QoS 0 messages. */
+    private boolean mayBeCongested(Connection connection, long at) {
+        long since = connection.link.disturbedSince(at);
+        return since < at
+                && run.messages.stream()
+                                .filter(each -> each.sentAt >= since && each.sentAt <= at)
+                                .filter(session.subscriptions::allow)
+                                .mapToLong(Published::bytesMax)
+                                .sum()
+                        > CONGESTED_BYTES;
     }
 
     private boolean mayBeFull(Published message) {
