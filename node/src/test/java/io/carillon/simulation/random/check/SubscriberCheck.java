@@ -156,6 +156,10 @@ record SubscriberCheck(
                                 || run.mayHaveExpired(message, deadline),
                         Excuse.POSTPONED)
                 .unless(mayBeFull(message), Excuse.FULL_QUEUE)
+                // A full protected queue can reject only what has an acknowledgement.
+                .unless(
+                        client.options.user.equals("protected") && run.mayMeetFullQueue(message),
+                        Excuse.FULL_QUEUE)
                 .unless(mayBeCongested(connection, sentAt), Excuse.CLIENT_LINK)
                 .require(
                         session.inbox.arrivalOf(message) <= deadline,

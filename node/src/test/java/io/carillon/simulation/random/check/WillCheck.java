@@ -168,7 +168,8 @@ public record WillCheck(RunContext run, Findings findings, Client observer, Clie
         Findings.Claim claim =
                 findings.owe(delayed ? Obligation.DELAYED_WILL : Obligation.WILL)
                         .unless(mayBeCancelled, Excuse.POSTPONED);
-        long deadline = observer.session().deliveredBy(publishedBy);
+        long deadline =
+                observer.session().deliveredBy(run.health.growth().afterCalm(publishedBy, 0));
         if (!will.qos.acknowledged()) {
             claim.unless(
                     !run.timeline.isCalm(connection.endedAt - Health.AFTERMATH_MILLIS, deadline)

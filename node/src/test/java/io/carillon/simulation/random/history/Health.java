@@ -60,6 +60,7 @@ public final class Health {
     private final Map<Integer, List<?>> leaders = new HashMap<>();
     private final Map<Fault, Map<SimNode, Long>> injections = new EnumMap<>(Fault.class);
     private final Timeline failover = new Timeline();
+    private final Timeline growth = new Timeline();
     private final TreeMap<Long, Long> clockErrors = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
 
     /** A node that has lost its replicas, until the cluster has had time to replace them. */
@@ -105,6 +106,8 @@ public final class Health {
 
     /** Adding partitions while a node is down pauses their publishers for about five seconds. */
     public void growthBegins() {
+        // During a fault, it may first have to wait for the failover.
+        growth.disturb(run.now(), run.now() + (episodes.isEmpty() ? 1 : 2) * AFTERMATH_MILLIS);
         if (!episodes.isEmpty()) {
             failover.disturb(run.now(), run.now() + AFTERMATH_MILLIS);
         }
@@ -224,6 +227,11 @@ public final class Health {
     /** When the node was not ready during a fault of any node. */
     public Timeline unready(SimNode node) {
         return unready.computeIfAbsent(node, _ -> new Timeline());
+    }
+
+    /** When messages may have waited for new partitions. */
+    public Timeline growth() {
+        return growth;
     }
 
     /** When even the clients of healthy nodes may have had to wait. */
