@@ -138,13 +138,17 @@ public final class DueWill {
             return;
         }
         ShardRouter router = shard.publisher().get();
+        // Its copies must go to the same partitions, which only a node in sync can choose.
+        boolean partitioned = shard.settings().features().mayRepartition(will.message().topic());
         if (router.obstacle(will.message().topic(), will.retain()) != null
-                || will.qos() == QoS.EXACTLY_ONCE && !router.isInSync()) {
+                || (partitioned || will.qos() == QoS.EXACTLY_ONCE) && !router.isInSync()) {
             postpone(false);
             return;
         }
         if (!attempted && will.qos().acknowledged() && shard.journal().isOpen()) {
             selection = new StoredSelection(shard).ofWill(row.session(), will.message().topic());
+        } else if (!attempted && partitioned) {
+            selection = router.choose(will.message().topic());
         }
         if (routed) {
             send(row, will);
