@@ -49,17 +49,19 @@ final class ReconnectDelay {
         briefInRow = brief ? briefInRow + 1 : 0;
         boolean again = briefInRow > BRIEF_BY_CHANCE && forwarded && loss == Loss.NETWORK;
         quietMillis = again ? takeoverMillis : 0;
+        // After a shorter wait, the two would keep swapping roles.
+        long leastMillis = briefInRow > 1 ? takeoverMillis + JITTER_MILLIS : 0;
         if (loss == Loss.ERROR
                 ? upMillis <= STEADY_MILLIS
                 : again || (brief && loss == Loss.CLOSED_IDLE)) {
-            return errors.next();
+            return Math.max(loss == Loss.ERROR ? 0 : leastMillis, errors.next());
         }
         if (upMillis < USEFUL_MILLIS && !forwarded) {
-            return fruitless.next();
+            return Math.max(leastMillis, fruitless.next());
         }
         reset();
         if (briefInRow > 1) {
-            return takeoverMillis + JITTER_MILLIS; // or the two would keep swapping roles
+            return leastMillis;
         }
         return loss == Loss.ERROR || brief ? errors.next() : random.nextLong(JITTER_MILLIS);
     }

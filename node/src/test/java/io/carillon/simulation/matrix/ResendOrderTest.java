@@ -141,6 +141,7 @@ class ResendOrderTest {
         IntStream.range(0, 3).forEach(source::emit);
         fixture.run(200);
         fixture.allowGrowth(cell.condition() != Condition.DISK_FULL);
+        fixture.run(20); // until the leaders of the bystanders know it too
         IntStream.range(3, 5).forEach(source::emit);
         fixture.run(200);
         fixture.allowGrowth(true);
