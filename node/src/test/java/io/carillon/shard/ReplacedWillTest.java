@@ -8,6 +8,7 @@ import io.carillon.loop.ManualClock;
 import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.peers.publish.NoPublisher;
 import io.carillon.record.Principal;
@@ -21,6 +22,7 @@ import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.RouteAnnouncer;
 import io.carillon.shard.api.SessionLimits;
 import io.carillon.shard.api.ShardMetrics;
+import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.api.SharedSelection;
 import io.carillon.topic.TopicTrie;
@@ -71,6 +73,12 @@ class ReplacedWillTest {
         int wills;
         boolean inSync = true;
         boolean full;
+        @Nullable PublishOutcome obstacle;
+
+        @Override
+        public @Nullable PublishOutcome obstacle(Topic topic, boolean retain) {
+            return obstacle;
+        }
 
         @Override
         public boolean isInSync() {
@@ -139,6 +147,21 @@ class ReplacedWillTest {
         shards.execute("device", next.attachment(), new Detach(end, -1, null));
         run(5_000);
         assertEquals(expected, subscribers.wills);
+    }
+
+    @Test
+    void aWillDoesNotGiveWayWhileItsOwnNodeIsOutOfSync() {
+        subscribers.obstacle = ShardRouter.OUT_OF_SYNC;
+        loseConnection();
+        run(10_000);
+        subscribers.inSync = false;
+        FakeChannel next = attach(null, 2);
+        run(2_000);
+        subscribers.inSync = true;
+        subscribers.obstacle = null;
+        run(2_000);
+        assertNotNull(next.attached);
+        assertEquals(1, subscribers.wills);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.carillon.shard.lifecycle;
 import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.record.SessionRow;
+import io.carillon.record.ShardRecord;
 import io.carillon.record.ShardRecord.SessionSaved;
 import io.carillon.session.DurableSession;
 import io.carillon.shard.connection.ConnectionState;
@@ -13,12 +14,13 @@ import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.will.StoredSelection;
 import io.carillon.shard.will.StoredWills;
 import io.carillon.storage.StorageException;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the rows equal to {@link ConnectionState#stored}. A will is in its session's row or in one
- * of its own. The changes of a turn are committed together, so it is never in both.
+ * of its own.
  */
 record WillRows(ShardContext shard, Sessions sessions) {
     /** The connection that a client's own row and channel stand for; null if there is none. */
@@ -119,8 +121,14 @@ record WillRows(ShardContext shard, Sessions sessions) {
     void moveOut(DurableSession session, FormerConnection former, ConnectionState next) {
         SessionRow rest = session.row().withoutWill();
         former.row = readIfPossible(session.row(), next).willOnly(0);
-        write(former, next);
-        shard.journal().append(new SessionSaved(rest, false));
+        SessionSaved own = save(former, next);
+        SessionSaved remainder = new SessionSaved(rest, false);
+        // One record, or the next leader could find the will in both rows.
+        shard.journal()
+                .append(
+                        own == null
+                                ? remainder
+                                : new ShardRecord.Combined(List.of(own, remainder)));
         session.replace(rest);
     }
 
@@ -149,11 +157,19 @@ record WillRows(ShardContext shard, Sessions sessions) {
     }
 
     private void write(FormerConnection former, ConnectionState next) {
+        SessionSaved record = save(former, next);
+        if (record != null) {
+            shard.journal().append(record);
+        }
+    }
+
+    /** Updates the will's own row; returns its record, or null if it stays in memory. */
+    private @Nullable SessionSaved save(FormerConnection former, ConnectionState next) {
         ConnectionState stored = Objects.requireNonNull(next.stored());
         if (!shard.journal().leads()
                 || stored.will() == WillState.SUSPENDED
                         && !shard.settings().features().allows(Capability.ORDERED_WILLS)) {
-            return;
+            return null;
         }
         SessionRow row =
                 next.will() == WillState.SPENT
@@ -163,8 +179,8 @@ record WillRows(ShardContext shard, Sessions sessions) {
         row = (opened ? row.willOnly(sessions.nextNumber()) : row).detached(markOf(stored), 0);
         // A parked will that leaves its row stays in memory.
         boolean spent = stored.will() == WillState.SPENT;
-        shard.journal().append(new SessionSaved(spent ? row.withoutWill() : row, opened));
         former.row = spent ? row : StoredWills.connected(row);
+        return new SessionSaved(spent ? row.withoutWill() : row, opened);
     }
 
     private SessionRow readIfPossible(SessionRow row, ConnectionState next) {

@@ -57,7 +57,11 @@ public final class DueWill {
     private final ShardContext shard;
     private final Wills wills;
     private final Owner owner;
-    private final long dueSince;
+
+    /** Since when it has failed although this node was in sync. */
+    private long dueSince;
+
+    private long authorizingSince;
     private Stage stage = Stage.IDLE;
     private SharedSelection selection = SharedSelection.NONE;
     private @Nullable WillCopy inFlight;
@@ -81,7 +85,11 @@ public final class DueWill {
     public void publish() {
         switch (stage) {
             case IDLE -> attempt();
-            case AUTHORIZING -> stallAfter(PATIENCE_SECONDS);
+            case AUTHORIZING -> {
+                if (wills.seconds() - authorizingSince >= RELAY_SECONDS) {
+                    stallAfter(PATIENCE_SECONDS);
+                }
+            }
             case IN_FLIGHT -> relayIfSlow();
             case COMMITTING, FINISHED -> {}
         }
@@ -172,6 +180,7 @@ public final class DueWill {
 
     private void authorize(SessionRow row, Will will) {
         stage = Stage.AUTHORIZING;
+        authorizingSince = wills.seconds();
         wills.checks()
                 .check(
                         row,
@@ -251,6 +260,9 @@ public final class DueWill {
 
     private void postpone(boolean full) {
         endAttempt(Stage.IDLE);
+        if (!shard.publisher().get().isInSync()) {
+            dueSince = wills.seconds();
+        }
         if (owner.will() == WillState.SUPERSEDED) {
             LOG.info(
                     "client {} has reconnected, so a full or unavailable receiver does not get its earlier will",

@@ -214,6 +214,25 @@ class WillsAcrossNodesTest {
         assertEquals(List.of("c"), wills());
     }
 
+    @Test
+    void aWillIsInOneRowWhereverTheLogEnds() {
+        TestConnection client =
+                TestConnection.ask(second, "c", Options.DURABLE.will("will/c", "c", 1));
+        cluster.run();
+        client.vanish();
+        cluster.run();
+        int rows = rows();
+        while (cluster.shards.get(shard).pending() == 0) {
+            cluster.clock.advanceMillis(50);
+            cluster.runWithoutCommit();
+        }
+        cluster.depose(shard, 1);
+        cluster.elect(shard, third);
+        cluster.advanceMillis(5_000);
+        assertEquals(List.of("c"), wills());
+        assertEquals(rows + 1, rows());
+    }
+
     private int rows() {
         return cluster.shards.get(shard).sessionRows();
     }
