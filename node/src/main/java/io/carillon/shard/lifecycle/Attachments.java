@@ -315,7 +315,7 @@ public final class Attachments {
         sessions.writer().renew(client, renewal.principal(), renewal.dropWill());
     }
 
-    /** An operator gives a client's session to a user; whoever is connected has to come again. */
+    /** An operator gives a client's session to a user; its connection is closed. */
     public void give(Client client, String userName, String cause) {
         kick(client, cause);
         sessions.writer().give(client, Principal.user(userName));

@@ -156,7 +156,7 @@ record Channels(
 
     /**
      * Another node leads, or is about to: connections stay, and are sent there. Those that wait to
-     * be let in have their answer first, if there will be one.
+     * be accepted get their response first, if there will be one.
      */
     void forget(String reason) {
         for (Client client : List.copyOf(shard.connected())) {

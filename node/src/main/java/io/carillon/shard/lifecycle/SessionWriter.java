@@ -87,7 +87,7 @@ record SessionWriter(ShardContext shard, Sessions sessions, SessionExpiry expiry
         }
     }
 
-    /** The durable session of a client that is away belongs to another user. */
+    /** The durable session of an offline client belongs to another user. */
     void give(Client client, Principal principal) {
         DurableSession session = client.session;
         if (session != null) {

@@ -41,7 +41,7 @@ public final class WriteGate {
     private long written;
     private long derivedSyncPeriod;
 
-    /** Batches that have to be synced and confirmed. By the loop, read by whoever syncs. */
+    /** Batches that have to be synced and confirmed. Read by the syncing thread. */
     private volatile long awaited;
 
     /**
