@@ -17,4 +17,9 @@ public record Epoch(long generation, int term) implements Comparable<Epoch> {
     public int compareTo(Epoch other) {
         return ORDER.compare(this, other);
     }
+
+    /** 15 bits of the generation and 20 of the term, in the same order as the epochs. */
+    public long number() {
+        return (generation & 0x7FFF) << 20 | (term & 0xFFFFFL);
+    }
 }

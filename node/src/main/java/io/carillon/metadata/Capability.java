@@ -91,6 +91,9 @@ public enum Capability {
     ORDERED_WILLS(FeatureLevel.V5),
     /** A publication carries its packet identifier, by which a shard repeats a lost rejection. */
     TRANSMISSIONS(FeatureLevel.V5),
+
+    /** A QoS 0 message between nodes names the leadership that it is for. */
+    QOS0_EPOCHS(FeatureLevel.V5),
     /** Older releases cannot read a stored {@code $pbkdf2-} hash. */
     PHC_PBKDF2_HASHES(FeatureLevel.V5),
     /** What sinks and work queues read from a stream is queued with its offset. */

@@ -44,10 +44,22 @@ public sealed interface PeerMessage
      * @param number among all that the sender sends there; 0 if it may be lost
      * @param first the first number that is not answered yet
      * @param again true if it was sent before, and may be there
+     * @param epoch see {@link ShardMessage#epoch}
      */
-    record Part(int shard, ShardMessage.Purpose purpose, long number, long first, boolean again) {
+    record Part(
+            int shard,
+            ShardMessage.Purpose purpose,
+            long number,
+            long first,
+            boolean again,
+            long epoch) {
         /** In place of a shard: the transient subscribers of the node itself. */
         public static final int TRANSIENTS = -1;
+
+        public Part(
+                int shard, ShardMessage.Purpose purpose, long number, long first, boolean again) {
+            this(shard, purpose, number, first, again, 0);
+        }
 
         /** Its place among what the sender sends there, or null if it may be lost. */
         public ShardMessage.@Nullable Order order(long sender) {
@@ -68,7 +80,8 @@ public sealed interface PeerMessage
                             ? publication
                             : publication.with(new PublishSequence(source(sender), number, again)),
                     purpose,
-                    order);
+                    order,
+                    epoch);
         }
 
         /** What numbers this way: below 0, and, but by luck, like nothing else that numbers. */

@@ -52,6 +52,9 @@ final class PublishingFields {
     private static final int APPENDING = 5;
     private static final int AGAIN = 8;
 
+    /** The epoch follows the numbers of a part. From feature level 5 on. */
+    private static final int EPOCH = 16;
+
     private PublishingFields() {}
 
     /**
@@ -237,26 +240,29 @@ final class PublishingFields {
     }
 
     private static void put(FieldWriter out, Part part) {
-        int again = part.again() ? AGAIN : 0;
+        int flags = (part.again() ? AGAIN : 0) | (part.epoch() == 0 ? 0 : EPOCH);
         switch (part.purpose()) {
-            case Purpose.Matching _ -> out.putByte(MATCHING | again);
+            case Purpose.Matching _ -> out.putByte(MATCHING | flags);
             case Purpose.Member(String filter, long start) ->
-                    out.putByte(MEMBER | again).putText(filter).putNumber(start);
-            case Purpose.Retaining _ -> out.putByte(RETAINING | again);
-            case Purpose.Delaying _ -> out.putByte(DELAYING | again);
+                    out.putByte(MEMBER | flags).putText(filter).putNumber(start);
+            case Purpose.Retaining _ -> out.putByte(RETAINING | flags);
+            case Purpose.Delaying _ -> out.putByte(DELAYING | flags);
             case Purpose.Appending(PartitionId partition) ->
-                    partition.putTo(out.putByte(APPENDING | again));
+                    partition.putTo(out.putByte(APPENDING | flags));
         }
         out.putNumber(part.shard() + 1).putNumber(part.number());
         if (part.number() != 0) {
             out.putNumber(part.number() - part.first());
+        }
+        if (part.epoch() != 0) {
+            out.putNumber(part.epoch());
         }
     }
 
     private static Part getPart(FieldReader in) {
         int flags = in.getByte();
         Purpose purpose =
-                switch (flags & ~AGAIN) {
+                switch (flags & ~(AGAIN | EPOCH)) {
                     case MATCHING -> new Purpose.Matching();
                     case MEMBER -> new Purpose.Member(in.getText(), in.getNumber());
                     case RETAINING -> new Purpose.Retaining();
@@ -271,6 +277,7 @@ final class PublishingFields {
         }
         long number = in.getNumber(0, Long.MAX_VALUE);
         long first = number == 0 ? 0 : number - in.getNumber(0, number);
-        return new Part(shard, purpose, number, first, (flags & AGAIN) != 0);
+        long epoch = (flags & EPOCH) == 0 ? 0 : in.getNumber(1, Long.MAX_VALUE);
+        return new Part(shard, purpose, number, first, (flags & AGAIN) != 0, epoch);
     }
 }

@@ -14,6 +14,11 @@ public interface ShardLeaders {
     /** The leader, this node perhaps, or null while none is known. */
     @Nullable NodeId leader(int shard);
 
+    /** The {@link io.carillon.cluster.Epoch#number} of the leader, or 0 if it is unknown. */
+    default long epoch(int shard) {
+        return 0;
+    }
+
     /** Hears of each new leader, and of the loss of one. */
     void listen(Listener listener);
 

@@ -440,6 +440,13 @@ final class Leadership {
             fail(receipt);
             return;
         }
+        if (journal.isOpen()
+                && !journal.takesMore()
+                && attachments.isStored(clientId, attachment)) {
+            // A node repeats a detach only for another leader.
+            context.whenWritable(() -> detach(clientId, attachment, end, receipt));
+            return;
+        }
         journal.attempt(
                 () -> {
                     attachments.detach(clientId, attachment, end);

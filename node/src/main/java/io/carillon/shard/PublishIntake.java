@@ -113,6 +113,13 @@ final class PublishIntake {
 
     /** Matches a message here, or sends it back if an earlier one of its stream is missing. */
     void receive(ShardMessage message, @Nullable Receipt sender) {
+        if (message.epoch() != 0 && message.epoch() < shard.journal().epochNumber()) {
+            shard.metrics().refused.increment();
+            if (sender != null) {
+                sender.done(NOT_LEADER);
+            }
+            return;
+        }
         Receipt receipt =
                 sender != null && message.purpose() instanceof Purpose.Retaining
                         ? shard.routeAnnouncer()

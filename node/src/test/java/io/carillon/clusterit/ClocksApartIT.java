@@ -83,7 +83,7 @@ final class ClocksApartIT {
                     QoS.AT_LEAST_ONCE,
                     false);
             assertTrue(sender.poll(PATIENCE).isPresent(), "no PUBACK came from " + from.name());
-            assertEquals(expiresAt, onlyMessage(receiver).expiresAtMillis(), 10_000);
+            assertEquals(0, (double) (onlyMessage(receiver).expiresAtMillis() - expiresAt), 10_000);
         }
     }
 

@@ -222,7 +222,12 @@ final class PeerCodecTest {
                                         plain,
                                         List.of(
                                                 new PeerMessage.Part(
-                                                        2, new Matching(), 0, 0, false))))),
+                                                        2,
+                                                        new Matching(),
+                                                        0,
+                                                        0,
+                                                        false,
+                                                        1 << 20))))),
                 new PeerMessage.Stored(
                         8,
                         OutcomeCodes.ofPeer(ReasonCode.SUCCESS, null),

@@ -359,4 +359,17 @@ class AttachTest {
         node.advanceSeconds(2);
         assertTrue(TestClient.durable(node, "c").sessionPresent());
     }
+
+    @Test
+    void aTakeoverLosesNoMessageAtQos0() {
+        TestClient.durable(node, "panel").subscribe("t", QoS.AT_MOST_ONCE);
+        TestClient next = TestClient.ask(node, "panel", TestClient.Options.DURABLE);
+        node.runWithoutSync();
+        node.publish("t", "1", QoS.AT_MOST_ONCE);
+        node.run();
+        node.publish("t", "2", QoS.AT_MOST_ONCE);
+        node.run();
+
+        assertEquals(List.of("t=1", "t=2"), next.takeMessages());
+    }
 }

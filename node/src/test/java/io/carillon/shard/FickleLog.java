@@ -33,6 +33,7 @@ final class FickleLog implements ReplicatedLog<ShardRecord> {
 
     int resignations;
     boolean replicated;
+    boolean full;
 
     /** It refuses all records after so many more. */
     long appendsLeft = Long.MAX_VALUE;
@@ -98,7 +99,7 @@ final class FickleLog implements ReplicatedLog<ShardRecord> {
 
     @Override
     public boolean full() {
-        return false;
+        return full;
     }
 
     /** Remembers the epoch. */

@@ -302,6 +302,23 @@ class LeadershipChangeTest {
     }
 
     @Test
+    void aQos0MessageForAnEarlierLeaderIsDropped() {
+        subscribe("anna", attach("anna"), FILTER);
+        run();
+        Publication message = TestNode.publication(TOPIC.name(), "x", QoS.AT_MOST_ONCE, false);
+        ShardMessage.Purpose matching = new ShardMessage.Purpose.Matching();
+        long current = new Epoch(1, 1).number();
+
+        shards.give(0, new ShardMessage(message, matching, null, current), null);
+        run();
+        assertEquals(0, metrics.refused.sum());
+
+        shards.give(0, new ShardMessage(message, matching, null, current - 1), null);
+        run();
+        assertEquals(1, metrics.refused.sum());
+    }
+
+    @Test
     void messagesForTheNextLeaderAreNotCountedAsRejected() {
         Publication message = TestNode.publication(TOPIC.name(), "x", QoS.AT_LEAST_ONCE, true);
         List<PublishOutcome> outcomes = new ArrayList<>();

@@ -4,6 +4,7 @@ import static io.carillon.session.PublishOutcome.Stored.STORED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import io.carillon.cluster.replication.AppendRefused;
 import io.carillon.loop.ManualClock;
 import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.packet.QoS;
@@ -180,6 +181,25 @@ class ReplacedWillTest {
         assertEquals(ReasonCode.SERVER_UNAVAILABLE, attach(null, 1).refused);
         run(15_000);
         assertNotNull(attach(null, 1).attached);
+    }
+
+    @Test
+    void aWillIsPublishedIfItsConnectionEndsWhileTheLogIsFull() {
+        var _ = shards.open();
+        run(100);
+        shards.begin();
+        FakeChannel lost =
+                attach(new Will(TestNode.message("gone", "x"), QoS.AT_LEAST_ONCE, false, 0, -1), 1);
+        log.full = true;
+        log.refusal = AppendRefused.Reason.BUSY;
+        shards.execute("device", lost.attachment(), new Detach(false, -1));
+        run(1_000);
+
+        log.full = false;
+        log.refusal = null;
+        run(2_000);
+
+        assertEquals(1, subscribers.wills);
     }
 
     private void loseConnection() {

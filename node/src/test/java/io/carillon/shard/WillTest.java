@@ -417,4 +417,21 @@ class WillTest {
         node.advanceSeconds(3);
         assertEquals(BYE, wills());
     }
+
+    @Test
+    void aReconnectWithTheSameWillNeedsNoOtherAuthorization() {
+        CompletableFuture<Boolean> read = new CompletableFuture<>();
+        node.rights = (_, _, _, _, _) -> read;
+        TestClient.connect(node, "d", WITH_WILL).vanish();
+        node.advanceSeconds(10);
+
+        TestClient next = TestClient.ask(node, "d", WITH_WILL);
+        node.advanceSeconds(2);
+
+        assertTrue(next.sessionPresent());
+        assertEquals(BYE, wills());
+        read.complete(true);
+        node.run();
+        assertEquals(NOTHING, wills());
+    }
 }

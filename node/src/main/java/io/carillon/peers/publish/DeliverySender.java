@@ -6,6 +6,7 @@ import static io.carillon.session.PublishOutcome.Stored.STORED;
 import io.carillon.cluster.NodeId;
 import io.carillon.delivery.PublishReceipt;
 import io.carillon.loop.Loop;
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.peers.LaneId;
 import io.carillon.peers.PeerMessage.Part;
@@ -43,6 +44,7 @@ final class DeliverySender {
     private final Loop loop;
     private final Shards shards;
     private final Peers peers;
+    private final ShardLeaders leaders;
     private final Supplier<ShardRouter> publisher;
 
     private final LaneId lane;
@@ -73,6 +75,7 @@ final class DeliverySender {
         this.loop = loop;
         this.shards = shards;
         this.peers = peers;
+        this.leaders = leaders;
         this.publisher = publisher;
         this.lane = lane;
         this.source = source ^ lane.index();
@@ -149,8 +152,17 @@ final class DeliverySender {
         if (receiver.equals(peers.self())) {
             sendToLocalShard(delivery);
         } else {
-            frameTo(receiver, delivery.publication()).add(delivery);
+            frameTo(receiver, delivery.publication()).add(delivery, epochFor(delivery));
         }
+    }
+
+    private long epochFor(PendingDelivery delivery) {
+        int shard = delivery.stream().shard();
+        return !delivery.isAwaited()
+                        && shard != Part.TRANSIENTS
+                        && shards.features().allows(Capability.QOS0_EPOCHS)
+                ? leaders.epoch(shard)
+                : 0;
     }
 
     @SuppressWarnings("ReferenceEquality") // a frame left by a failed task has another message
@@ -166,7 +178,7 @@ final class DeliverySender {
     }
 
     private void sendToLocalShard(PendingDelivery delivery) {
-        ShardMessage shardMessage = delivery.part().shardMessage(delivery.publication(), source);
+        ShardMessage shardMessage = delivery.part(0).shardMessage(delivery.publication(), source);
         long frame = nextFrame();
         delivery.sentIn(frame);
         Receipt receipt =

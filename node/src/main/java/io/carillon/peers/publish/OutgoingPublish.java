@@ -27,9 +27,9 @@ final class OutgoingPublish {
         return publication;
     }
 
-    void add(PendingDelivery delivery) {
+    void add(PendingDelivery delivery, long epoch) {
         pending.add(delivery);
-        parts.add(delivery.part());
+        parts.add(delivery.part(epoch));
     }
 
     boolean isAwaited() {

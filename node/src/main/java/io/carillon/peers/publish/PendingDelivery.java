@@ -113,8 +113,8 @@ final class PendingDelivery {
     }
 
     /** What is sent. */
-    Part part() {
-        return new Part(stream.shard(), purpose, number, stream.first(), sent);
+    Part part(long epoch) {
+        return new Part(stream.shard(), purpose, number, stream.first(), sent, epoch);
     }
 
     void sentIn(long inFrame) {

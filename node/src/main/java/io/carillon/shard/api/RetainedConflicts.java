@@ -1,6 +1,7 @@
 package io.carillon.shard.api;
 
 import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.topic.Subscriber;
@@ -75,11 +76,7 @@ public final class RetainedConflicts {
             return;
         }
         Topic topic = publication.message().topic();
-        Write write =
-                new Write(
-                        Objects.hashCode(publication.publisherId()),
-                        checksum(publication.message()),
-                        ++delivered);
+        Write write = new Write(writer(publication), checksum(publication.message()), ++delivered);
         Write previous = recent.putLast(topic.name().hashCode(), write);
         if (recent.size() > TOPICS_MAX) {
             recent.pollFirstEntry();
@@ -113,7 +110,7 @@ public final class RetainedConflicts {
         Write last = recent.get(topic.name().hashCode());
         return last != null
                 && last.number() > storedUpTo
-                && last.publisher() != clientId.hashCode();
+                && (last.publisher() | 1) != (clientId.hashCode() << 1 | 1);
     }
 
     /** Runs the task once all writes that were delivered by now are stored. */
@@ -177,6 +174,15 @@ public final class RetainedConflicts {
                         }
                     });
         }
+    }
+
+    /**
+     * A client's QoS 2 messages may take another path than its others, so it counts as two
+     * publishers.
+     */
+    private static int writer(Publication publication) {
+        return Objects.hashCode(publication.publisherId()) << 1
+                | (publication.qos() == QoS.EXACTLY_ONCE ? 1 : 0);
     }
 
     private static int checksum(Message message) {

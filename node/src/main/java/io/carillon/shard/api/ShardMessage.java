@@ -10,8 +10,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param purpose what the shard is to do with it
  * @param order its place among what its sender sends to the shard, or null if it may be lost
+ * @param epoch of the leader that an unnumbered message was sent to, or 0. A later leader drops it,
+ *     because its successors may have gone to another node meanwhile
  */
-public record ShardMessage(Publication publication, Purpose purpose, @Nullable Order order) {
+public record ShardMessage(
+        Publication publication, Purpose purpose, @Nullable Order order, long epoch) {
+    public ShardMessage(Publication publication, Purpose purpose, @Nullable Order order) {
+        this(publication, purpose, order, 0);
+    }
 
     /** The task of a shard for a publication. */
     public sealed interface Purpose {

@@ -111,6 +111,7 @@ public final class Attachments {
         }
 
         sessions.catchUp(clientId);
+        boolean receiving = client != null && (client.listening() != null || client.takingOver);
         Attached attached =
                 new Attached(nextAttachment(), resumed && !isUnheardOf(client, repeated), durable);
         connections.apply(
@@ -129,7 +130,7 @@ public final class Attachments {
                     } else if (client != null) {
                         takeOver(client, resumed);
                     }
-                    begin(request, attached, stored);
+                    begin(request, attached, stored).takingOver = resumed && receiving;
                 });
     }
 
@@ -217,7 +218,7 @@ public final class Attachments {
         }
     }
 
-    private void begin(AttachRequest request, Attached attached, boolean stored) {
+    private Client begin(AttachRequest request, Attached attached, boolean stored) {
         Client client = shard.clients().computeIfAbsent(request.clientId(), Client::new);
         client.attachment = attached.attachment();
         channels.connect(client, request.channel());
@@ -237,6 +238,7 @@ public final class Attachments {
                         answer.run();
                     }
                 };
+        return client;
     }
 
     /** A connection that another leader attached: adopted if nothing newer is known. */
@@ -271,6 +273,12 @@ public final class Attachments {
         }
         lastAttachment = Math.max(lastAttachment, request.attachment());
         channels.adopt(client, request);
+    }
+
+    /** Whether the end of that connection may change a row. */
+    public boolean isStored(String clientId, long attachment) {
+        Client client = shard.clients().get(clientId);
+        return (client != null && client.row() != null) || connections.hasRow(clientId, attachment);
     }
 
     /** A connection reports its end. */

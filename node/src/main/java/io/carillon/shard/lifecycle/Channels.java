@@ -72,6 +72,7 @@ record Channels(
             }
         }
         client.answered = true;
+        client.takingOver = false;
         channel.attached(
                 session != null && request.principal().groups().contains(Principal.EXTERNAL)
                         ? withSubscriptions(attached, session)
@@ -137,6 +138,7 @@ record Channels(
     void disconnect(Client client) {
         client.channel = null;
         client.acceptance = null;
+        client.takingOver = false;
         shard.connected().remove(client);
         client.closeReaders();
         DurableSubscriber subscriber = client.subscriber;

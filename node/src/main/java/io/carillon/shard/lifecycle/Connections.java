@@ -299,6 +299,11 @@ public final class Connections {
         return null;
     }
 
+    boolean hasRow(String clientId, long attachment) {
+        FormerConnection former = find(formersOf(clientId), attachment);
+        return former != null && former.row != null;
+    }
+
     boolean isFormer(String clientId, long attachment) {
         return find(formersOf(clientId), attachment) != null;
     }

@@ -403,7 +403,7 @@ final class Placement {
                 return true;
             }
             // QoS 1 and 2 wait for a client that is not there [MQTT3-3.1.2-5].
-            if (!subscriber.online() && !shard.settings().qos0WhileOffline()) {
+            if (!subscriber.online() && !queuesQos0WhileOffline(publication, subscriber)) {
                 shard.metrics().droppedOffline.increment();
                 drop(client, publication, qos, DropRecord.Reason.OFFLINE);
                 return true;
@@ -438,6 +438,15 @@ final class Placement {
 
         seen(publication, client);
         return true;
+    }
+
+    /** A takeover leaves no gap, unless filling it could displace acknowledged messages. */
+    private boolean queuesQos0WhileOffline(Publication publication, DurableSubscriber subscriber) {
+        Outbox outbox = subscriber.session().outbox();
+        return shard.settings().qos0WhileOffline()
+                || (subscriber.client().takingOver
+                        && !outbox.isCrowded()
+                        && !outbox.isFullFor(publication.message().bytes()));
     }
 
     /** Sends or drops the packet; false if it has to be queued behind other QoS 0 messages. */

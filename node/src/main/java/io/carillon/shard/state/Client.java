@@ -46,6 +46,9 @@ public final class Client implements Watcher.Party {
     public Principal principal = Principal.ANONYMOUS;
     public boolean answered;
 
+    /** Its connection has replaced one that was receiving, and has no CONNACK yet. */
+    public boolean takingOver;
+
     /** Set while its connection waits for its predecessors. */
     public @Nullable Acceptance acceptance;
 

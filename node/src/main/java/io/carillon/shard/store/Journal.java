@@ -63,7 +63,7 @@ public final class Journal {
     private final boolean clustered;
     private final Durations commits;
 
-    private final long firstAttachment;
+    private final long epochNumber;
 
     /** Null once nothing is taken any more. Read by any thread. */
     private volatile @Nullable Epoch epoch;
@@ -105,7 +105,7 @@ public final class Journal {
         this.epoch = epoch;
         this.clustered = clustered;
         this.commits = commits;
-        this.firstAttachment = firstAttachment(epoch);
+        this.epochNumber = epoch.number();
     }
 
     long now() {
@@ -377,12 +377,12 @@ public final class Journal {
 
     /** Below all attachment numbers of this epoch and above those of earlier ones. */
     public long firstAttachment() {
-        return firstAttachment;
+        return epochNumber << 28;
     }
 
-    /** 15 bits of the generation, 20 of the term; the lower 28 count. */
-    private static long firstAttachment(Epoch epoch) {
-        return (epoch.generation() & 0x7FFF) << 48 | (epoch.term() & 0xFFFFFL) << 28;
+    /** The {@link Epoch#number} of this leadership. */
+    public long epochNumber() {
+        return epochNumber;
     }
 
     /**

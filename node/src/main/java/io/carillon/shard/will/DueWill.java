@@ -62,6 +62,10 @@ public final class DueWill {
     private long dueSince;
 
     private long authorizingSince;
+
+    /** Only the result of the latest one counts. */
+    private int authorizations;
+
     private Stage stage = Stage.IDLE;
     private SharedSelection selection = SharedSelection.NONE;
     private @Nullable WillCopy inFlight;
@@ -86,7 +90,12 @@ public final class DueWill {
         switch (stage) {
             case IDLE -> attempt();
             case AUTHORIZING -> {
-                if (wills.seconds() - authorizingSince >= RELAY_SECONDS) {
+                if (owner.will() == WillState.DUE
+                        && wills.checks().isRepeatedBySuccessor(owner.row())) {
+                    authorizations++;
+                    endAttempt(Stage.IDLE);
+                    attempt();
+                } else if (wills.seconds() - authorizingSince >= RELAY_SECONDS) {
                     stallAfter(PATIENCE_SECONDS);
                 }
             }
@@ -181,11 +190,15 @@ public final class DueWill {
     private void authorize(SessionRow row, Will will) {
         stage = Stage.AUTHORIZING;
         authorizingSince = wills.seconds();
+        int authorization = ++authorizations;
         wills.checks()
                 .check(
                         row,
                         will,
                         result -> {
+                            if (authorization != authorizations) {
+                                return;
+                            }
                             if (result == WillChecks.Result.DENIED) {
                                 LOG.info(
                                         "the will of client {} is not published: it may not publish to {} any more",

@@ -4,6 +4,7 @@ import io.carillon.mqtt.packet.Will;
 import io.carillon.record.Author;
 import io.carillon.record.SessionRow;
 import io.carillon.shard.api.PublishRights;
+import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ShardContext;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -36,12 +37,33 @@ final class WillChecks {
     }
 
     void check(SessionRow row, Will will, Consumer<Result> then) {
+        if (isRepeatedBySuccessor(row)) {
+            then.accept(Result.ALLOWED);
+            return;
+        }
         if (queued.size() >= QUEUED_MAX) {
             then.accept(Result.UNKNOWN);
             return;
         }
         queued.add(new Check(row, will, then));
         startQueued();
+    }
+
+    /** Whether a waiting CONNECT with the same login has just had such a will authorized. */
+    boolean isRepeatedBySuccessor(SessionRow row) {
+        Client successor = shard.clients().get(row.clientId());
+        SessionRow next =
+                successor == null || successor.acceptance == null ? null : successor.row();
+        if (next == null || !next.principal().equals(row.principal())) {
+            return false;
+        }
+        Will earlier = StoredWills.read(shard, row).will();
+        Will later = StoredWills.read(shard, next).will();
+        return earlier != null
+                && later != null
+                && earlier.message().topic().equals(later.message().topic())
+                && earlier.qos() == later.qos()
+                && earlier.retain() == later.retain();
     }
 
     private void startQueued() {

@@ -10,14 +10,21 @@ import org.jspecify.annotations.Nullable;
 /** One lane's copy of the leaders. Created on the cluster loop, and used on the lane. */
 public final class LaneLeaders implements ShardLeaders {
     private final @Nullable NodeId[] known;
+    private final long[] epochs;
     private final List<Listener> listeners = new ArrayList<>();
 
     public LaneLeaders(ShardLeaders source, Lane lane) {
         known = new @Nullable NodeId[source.count()];
+        epochs = new long[known.length];
         for (int shard = 0; shard < known.length; shard++) {
             known[shard] = source.leader(shard);
+            epochs[shard] = source.epoch(shard);
         }
-        source.listen((shard, leader) -> lane.update(() -> changed(shard, leader)));
+        source.listen(
+                (shard, leader) -> {
+                    long epoch = source.epoch(shard);
+                    lane.update(() -> changed(shard, leader, epoch));
+                });
     }
 
     @Override
@@ -31,12 +38,18 @@ public final class LaneLeaders implements ShardLeaders {
     }
 
     @Override
+    public long epoch(int shard) {
+        return epochs[shard];
+    }
+
+    @Override
     public void listen(Listener listener) {
         listeners.add(listener);
     }
 
-    private void changed(int shard, @Nullable NodeId leader) {
+    private void changed(int shard, @Nullable NodeId leader, long epoch) {
         known[shard] = leader;
+        epochs[shard] = epoch;
         listeners.forEach(each -> each.changed(shard, leader));
     }
 }

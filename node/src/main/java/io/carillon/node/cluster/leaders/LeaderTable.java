@@ -36,6 +36,12 @@ public final class LeaderTable implements ShardLeaders {
     }
 
     @Override
+    public long epoch(int shard) {
+        Epoch epoch = epochs[shard];
+        return epoch == null ? 0 : epoch.number();
+    }
+
+    @Override
     public void listen(Listener listener) {
         listeners.add(listener);
     }

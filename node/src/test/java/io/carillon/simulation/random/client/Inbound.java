@@ -213,7 +213,10 @@ final class Inbound {
         client.session().byPacketId.put(publish.packetId(), delivery);
     }
 
-    /** Whether another publisher wrote the same retained topic at the same time. */
+    /**
+     * Whether another publisher, or the same one by another path, wrote the same retained topic at
+     * the same time.
+     */
     private boolean isContested(Published message) {
         return message.retain
                 && client.filters.stream().noneMatch(each -> each.text.startsWith("$"))
@@ -222,7 +225,10 @@ final class Inbound {
                 && run.retainedWrites.getOrDefault(message.topic, List.of()).stream()
                         .anyMatch(
                                 other ->
-                                        !other.isFrom(message.origin.clientId())
+                                        (!other.isFrom(message.origin.clientId())
+                                                        || (other.qos == QoS.EXACTLY_ONCE)
+                                                                != (message.qos
+                                                                        == QoS.EXACTLY_ONCE))
                                                 && other.sentAt <= message.acknowledgedAt
                                                 && message.sentAt <= other.acknowledgedAt);
     }

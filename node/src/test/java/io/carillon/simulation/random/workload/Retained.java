@@ -280,14 +280,7 @@ public final class Retained implements Workload {
         if (run.plan.nodes() == 1 || last.size() == 1) {
             return false;
         }
-        // The writes of one client at different QoS have no order, and are not corrected.
-        if (last.stream().map(each -> each.origin.clientId()).distinct().count()
-                < last.stream()
-                        .map(each -> List.of(each.origin.clientId(), each.qos))
-                        .distinct()
-                        .count()) {
-            return true;
-        }
+
         long from = last.getFirst().sentAt;
         long storedBy = last.stream().mapToLong(each -> each.acknowledgedAt).max().orElseThrow();
         long correctedBy =
