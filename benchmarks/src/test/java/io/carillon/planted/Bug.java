@@ -83,30 +83,32 @@ public enum Bug {
     },
 
     /** Every second will is forgotten when it is due. */
-    WILL_FORGOTTEN("io.carillon.shard.will.Wills", "publish") {
+    WILL_FORGOTTEN("io.carillon.shard.will.DueWill", "send") {
         @Override
         CodeTransform change() {
-            ClassDesc row = ClassDesc.of("io.carillon.record.SessionRow");
-            MethodTypeDesc forget = MethodTypeDesc.of(ConstantDescs.CD_void, row);
+            ClassDesc will = ClassDesc.of(className());
             return before(
                     sometimes(
                             2,
                             code ->
                                     code.aload(0)
-                                            .aload(1)
-                                            .invokevirtual(
-                                                    ClassDesc.of("io.carillon.shard.will.Wills"),
-                                                    "forget",
-                                                    forget)
+                                            .invokevirtual(will, "finish", ConstantDescs.MTD_void)
                                             .return_()));
         }
     },
 
     /** A connection whose client id is taken over is not told, and stays: nobody waits for it. */
-    TAKEOVER_WITHOUT_FENCING("io.carillon.shard.lifecycle.Attachments", "takeOver") {
+    TAKEOVER_WITHOUT_FENCING("io.carillon.shard.connection.ConnectionMachine", "closeCurrent") {
         @Override
         CodeTransform change() {
-            return instead(code -> code.return_());
+            ClassDesc machine = ClassDesc.of(className());
+            return instead(
+                    code ->
+                            code.aload(0)
+                                    .getfield(machine, "connections", ConstantDescs.CD_List)
+                                    .invokeinterface(
+                                            ConstantDescs.CD_List, "clear", ConstantDescs.MTD_void)
+                                    .return_());
         }
     };
 
