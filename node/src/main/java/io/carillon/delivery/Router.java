@@ -7,6 +7,7 @@ import io.carillon.delivery.partition.PartitionChoice;
 import io.carillon.delivery.partition.PartitionOrder;
 import io.carillon.delivery.partition.Partitioner;
 import io.carillon.metadata.Capability;
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.session.PublishOutcome;
@@ -342,6 +343,11 @@ public final class Router implements MessageRouter, ShardRouter {
     @Override
     public SharedSelection choose(TopicFilter sharedFilter, Topic topic) {
         return subscribers.choose(sharedFilter, topic);
+    }
+
+    @Override
+    public void correct(Message retained) {
+        subscribers.correct(retained);
     }
 
     @Override

@@ -5,6 +5,8 @@ import static io.carillon.session.PublishOutcome.Stored.STORED;
 
 import io.carillon.delivery.partition.PartitionChoice;
 import io.carillon.metadata.Capability;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.SelectedMember;
@@ -38,6 +40,7 @@ final class SubscriberDelivery {
     private final DeliveryLoop[] eventLoops;
     private final ShardDelivery shardDelivery;
     private final BooleanSupplier trustsSelections;
+    private final BooleanSupplier correctsPeers;
 
     SubscriberDelivery(
             TopicTrie trie,
@@ -47,6 +50,7 @@ final class SubscriberDelivery {
         this.trie = trie;
         this.eventLoops = eventLoops.toArray(DeliveryLoop[]::new);
         this.shardDelivery = shardDelivery;
+        this.correctsPeers = features.gate(Capability.RETAINED_CORRECTIONS);
         this.trustsSelections = features.gate(Capability.COMPLETE_SHARED_SELECTION);
     }
 
@@ -83,6 +87,30 @@ final class SubscriberDelivery {
             return null;
         }
         return match.isEmpty() && selection.isEmpty() ? NO_SUBSCRIBERS : STORED;
+    }
+
+    void correct(Message retained) {
+        Publication correction =
+                new Publication(retained, QoS.AT_MOST_ONCE, true, null)
+                        .from(Publication.Source.CORRECTION);
+        List<LoopTargets> peers = new ArrayList<>();
+        for (LoopTargets each : trie.match(retained.topic()).deliveryLoops()) {
+            if (each.deliveryLoop() < eventLoops.length) {
+                eventLoops[each.deliveryLoop()].deliver(correction, each.targets(), null);
+            } else if (!shardDelivery.isShard(each.deliveryLoop())) {
+                peers.add(each);
+            }
+        }
+        if (!peers.isEmpty() && correctsPeers.getAsBoolean()) {
+            deliver(
+                    correction,
+                    peers.toArray(NO_LOOPS),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    true,
+                    null);
+        }
     }
 
     SharedSelection choose(Topic topic) {

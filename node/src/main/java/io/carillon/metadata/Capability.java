@@ -94,6 +94,8 @@ public enum Capability {
 
     /** A QoS 0 message between nodes names the leadership that it is for. */
     QOS0_EPOCHS(FeatureLevel.V5),
+    /** Older releases would deliver a correction of a retained topic as a message. */
+    RETAINED_CORRECTIONS(FeatureLevel.V5),
     /** Older releases cannot read a stored {@code $pbkdf2-} hash. */
     PHC_PBKDF2_HASHES(FeatureLevel.V5),
     /** What sinks and work queues read from a stream is queued with its offset. */

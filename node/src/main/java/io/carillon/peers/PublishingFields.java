@@ -36,6 +36,9 @@ final class PublishingFields {
     /** A packet identifier and its DUP flag follow the addresses. From feature level 5 on. */
     private static final int TRANSMISSION = 16;
 
+    /** The source is {@link Publication.Source#CORRECTION}. From feature level 5 on. */
+    private static final int CORRECTION = 32;
+
     private static final int RETAIN = 4;
     private static final int ORIGIN = 16;
     private static final int PRINCIPAL = 32;
@@ -74,7 +77,13 @@ final class PublishingFields {
         PublishAttempt attempt = publication.attempt();
         List<PartitionAddress> addresses = publication.addresses();
         Transmission packet = publication.transmission();
-        boolean timed = arrival != 0 || packet != null || attempt != null || !addresses.isEmpty();
+        boolean corrects = publication.source() == Publication.Source.CORRECTION;
+        boolean timed =
+                arrival != 0
+                        || corrects
+                        || packet != null
+                        || attempt != null
+                        || !addresses.isEmpty();
         boolean samePublisher =
                 before != null && isSamePublisher(publication, before.publication());
         out.putNumber(publishing.receipt() - (before == null ? 0 : before.receipt()))
@@ -90,6 +99,7 @@ final class PublishingFields {
                             publication.qos().level()
                                     | (attempt == null ? 0 : ATTEMPT)
                                     | (packet == null ? 0 : TRANSMISSION)
+                                    | (corrects ? CORRECTION : 0)
                                     | (addresses.isEmpty() ? 0 : ADDRESSED))
                     .putNumber(Integer.toUnsignedLong(arrival));
         }
@@ -183,7 +193,9 @@ final class PublishingFields {
                         attachment,
                         sequence,
                         principal,
-                        source(flags),
+                        (extended & CORRECTION) == 0
+                                ? source(flags)
+                                : Publication.Source.CORRECTION,
                         attempt,
                         addresses,
                         packet);
@@ -199,7 +211,7 @@ final class PublishingFields {
 
     private static int bits(Publication.Source source) {
         return switch (source) {
-            case PUBLISHER -> 0;
+            case PUBLISHER, CORRECTION -> 0;
             case BROKER, WILL -> FROM_BROKER;
             case RETURNED -> FROM_MEMBER;
             case HANDOVER -> FROM_BROKER | FROM_MEMBER;

@@ -106,8 +106,12 @@ public final class RetainedLookups {
     /** A topic whose deletion was dropped. Ask only when no look-up is running. */
     public @Nullable Lookup pollDeleted(Collection<Subscription> subscriptions) {
         while (!deleted.isEmpty()) {
-            Lookup next = of(deleted.removeFirst(), subscriptions);
+            Topic topic = deleted.removeFirst();
+            Lookup next = of(topic, subscriptions);
             if (next != null) {
+                if (missed.size() < TOPICS_MAX / 2) {
+                    missed.add(topic); // a correction may have been overtaken by a new value
+                }
                 return next;
             }
         }

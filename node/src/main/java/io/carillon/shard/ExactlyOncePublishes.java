@@ -14,6 +14,7 @@ import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.SharedSelection;
+import io.carillon.shard.retained.RepeatedWrite;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.ShardContext;
@@ -153,12 +154,17 @@ final class ExactlyOncePublishes {
                 exchange.attempt() == null && !shard.settings().isClustered()
                         ? numbered.sentAs(packet)
                         : numbered;
+        boolean rewrites = packet.retain() && (!isNew || exchange.isRetry());
         // A leadership transfer may be abandoned, and the exchange must keep its number then.
         Receipt receipt =
                 shard.receipt(
-                        outcome ->
-                                shard.whenWritable(
-                                        () -> routed(client, session, exchange, outcome)));
+                        outcome -> {
+                            shard.whenWritable(() -> routed(client, session, exchange, outcome));
+                            if (rewrites && outcome.isSuccess()) {
+                                new RepeatedWrite(shard, packet.message(), !exchange.isRetry())
+                                        .correctSubscribers();
+                            }
+                        });
         Runnable route =
                 exchange.isRetry()
                         ? () -> router.retry(publication, selection, receipt)

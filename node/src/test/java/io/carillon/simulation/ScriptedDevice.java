@@ -143,7 +143,8 @@ final class ScriptedDevice implements SimSocket.Listener {
                     acknowledgeAll();
                 }
             }
-            case Pubrec pubrec -> send(new Pubrel(pubrec.packetId()));
+            case Pubrec pubrec when !pubrec.reason().isError() ->
+                    send(new Pubrel(pubrec.packetId()));
             case Pubrel pubrel -> send(new Pubcomp(pubrel.packetId()));
             case Connack connack -> connected = !connack.reason().isError();
             case Pingresp _ -> pings++;

@@ -86,11 +86,23 @@ final class RemoteSources {
     }
 
     void told(NodeId from, State state) {
-        remote(state.sourceEpoch().source()).told(from, state);
+        if (!isStray(from, state.sourceEpoch().source())) {
+            remote(state.sourceEpoch().source()).told(from, state);
+        }
     }
 
     void changed(NodeId from, Changes changes) {
-        remote(changes.sourceEpoch().source()).changed(from, changes);
+        if (!isStray(from, changes.sourceEpoch().source())) {
+            remote(changes.sourceEpoch().source()).changed(from, changes);
+        }
+    }
+
+    /** A delayed message must not revive a node that is gone. One that comes up is asked again. */
+    private boolean isStray(NodeId from, InterestSource source) {
+        RemoteInterest heard = known.get(source);
+        return (heard == null || heard.isLeaving())
+                && source instanceof InterestSource.OfNode
+                && !peers.contains(from);
     }
 
     void answered(NodeId from, Answer answer) {

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.cluster.Epoch;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -24,6 +27,28 @@ class OwnersTest extends ThreeNodes {
         network.run(50);
         assertTrue(b.applied(a.owner).isEmpty());
         assertEquals(0, b.stats().knownStrings());
+    }
+
+    @Test
+    void aDelayedMessageDoesNotReviveAForgottenNode() {
+        connected();
+        List<byte[]> delayed = new ArrayList<>();
+        network.tap =
+                (from, message) -> {
+                    if (from.equals(a)) {
+                        delayed.add(message);
+                    }
+                };
+        many(a, a.owner, 1);
+        network.run(50);
+        a.crash();
+        network.run(50);
+        b.run(() -> b.interest.forget(a.owner));
+        network.run(50);
+        assertFalse(delayed.isEmpty());
+        b.run(() -> delayed.forEach(each -> b.interest.received(a.id, ByteBuffer.wrap(each))));
+        network.run(5_000);
+        assertEquals(0, b.stats().incompleteOwners());
     }
 
     @Test

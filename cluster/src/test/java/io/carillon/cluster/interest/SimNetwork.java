@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 
 /**
  * Nodes and the streams between them, in one thread. A stream that is up delivers once and in order
@@ -52,6 +53,7 @@ final class SimNetwork {
     long latencyMillis;
 
     long messages;
+    BiConsumer<SimNode, byte[]> tap = (_, _) -> {};
     long bytes;
 
     SimNetwork(long seed) {
@@ -120,6 +122,7 @@ final class SimNetwork {
             return false;
         }
         messages++;
+        tap.accept(from, message);
         bytes += message.length;
         int copies = chance(lost) || noWay.contains(from.id + ">" + to) ? 0 : chance(twice) ? 2 : 1;
         for (int i = 0; i < copies; i++) {

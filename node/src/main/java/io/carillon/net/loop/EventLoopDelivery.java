@@ -4,6 +4,7 @@ import io.carillon.delivery.MessageRouter;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.loop.TimeOfDay;
+import io.carillon.mqtt.packet.Message;
 import io.carillon.net.backpressure.Backpressure;
 import io.carillon.session.Watcher;
 import io.carillon.shard.api.DeliveryLoop;
@@ -11,6 +12,7 @@ import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.RetainedConflicts;
 import io.carillon.shard.api.SessionOwner;
+import io.carillon.topic.Subscriber;
 import io.carillon.topic.Target;
 import io.carillon.topic.Targets;
 import io.netty.channel.EventLoop;
@@ -213,6 +215,11 @@ public final class EventLoopDelivery implements DeliveryLoop {
     }
 
     private void deliver(Publication publication, Targets targets) {
+        if (publication.source() == Publication.Source.CORRECTION) {
+            RetainedConflicts.forCorrectable(
+                    targets, subscriber -> redeliver(subscriber, publication.message()));
+            return;
+        }
         RetainedConflicts resolver = publication.retain() ? conflicts : null;
         if (resolver != null) {
             resolver.delivered(publication, targets);
@@ -225,6 +232,13 @@ public final class EventLoopDelivery implements DeliveryLoop {
                     subscriber.deliver(publication, wanted);
                 }
             }
+        }
+    }
+
+    /** Sends a topic's retained message to a clean session again. */
+    public void redeliver(Subscriber subscriber, Message stored) {
+        if (subscriber instanceof LoopSubscriber session) {
+            session.redeliverRetained(stored);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.carillon.net.loop;
 
 import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.Message;
 import io.carillon.shard.api.Publication;
 import io.carillon.topic.Subscriber;
 import io.carillon.topic.Target;
@@ -11,4 +12,7 @@ public interface LoopSubscriber extends Subscriber {
 
     /** Takes a message that one of its subscriptions matches. */
     void deliver(Publication publication, Target target);
+
+    /** The subscriber's last message on the topic may not be the retained one. */
+    default void redeliverRetained(Message stored) {}
 }

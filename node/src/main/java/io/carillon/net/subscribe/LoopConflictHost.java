@@ -27,8 +27,6 @@ public record LoopConflictHost(EventLoopDelivery delivery, RouteBarrier barrier)
 
     @Override
     public void redeliver(Subscriber subscriber, Message stored) {
-        if (subscriber instanceof TransientSubscriber session) {
-            session.redeliverRetained(stored);
-        }
+        delivery.redeliver(subscriber, stored);
     }
 }

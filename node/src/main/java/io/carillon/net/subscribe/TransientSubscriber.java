@@ -257,8 +257,8 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         }
     }
 
-    /** The client's last message on the topic is not the retained one. */
-    void redeliverRetained(Message stored) {
+    @Override
+    public void redeliverRetained(Message stored) {
         if (online && retained != null) {
             retained.missed(stored);
             retained.sendNext();

@@ -53,7 +53,12 @@ public record Publication(
         /** A shared group's holding queue. A member accepts it only with room to spare. */
         HANDOVER,
         /** No one: its member has left, and it goes to the group's holding queue. */
-        RETURNED;
+        RETURNED,
+        /**
+         * No one. It is not delivered, but makes clean sessions read the topic's retained message
+         * again.
+         */
+        CORRECTION;
 
         public boolean isBroker() {
             return this == BROKER || this == WILL;

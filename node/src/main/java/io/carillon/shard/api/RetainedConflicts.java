@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
@@ -166,14 +167,20 @@ public final class RetainedConflicts {
             // too.
             recent.replace(
                     topic.name().hashCode(), new Write(~last.publisher(), payload, last.number()));
-            conflict.targets.forEach(
-                    target -> {
-                        // With No Local, the value could be the subscriber's own.
-                        if (target.forPublisher(target.subscriber().clientId()) != null) {
-                            host.redeliver(target.subscriber(), stored);
-                        }
-                    });
+            forCorrectable(conflict.targets, subscriber -> host.redeliver(subscriber, stored));
         }
+    }
+
+    /**
+     * Skips subscriptions with No Local, because the stored value could be the subscriber's own.
+     */
+    public static void forCorrectable(Targets targets, Consumer<Subscriber> action) {
+        targets.forEach(
+                target -> {
+                    if (target.forPublisher(target.subscriber().clientId()) != null) {
+                        action.accept(target.subscriber());
+                    }
+                });
     }
 
     /**

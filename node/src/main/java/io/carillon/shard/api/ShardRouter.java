@@ -1,5 +1,6 @@
 package io.carillon.shard.api;
 
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.session.PublishOutcome;
@@ -62,6 +63,9 @@ public interface ShardRouter {
      * @param receipt always told, perhaps before the call returns
      */
     void retry(Publication publication, SharedSelection selection, Receipt receipt);
+
+    /** Makes the matching clean sessions read this retained message again. Any thread. */
+    void correct(Message retained);
 
     /** Chooses another member of a shared subscription, by what is known now. Any thread. */
     SharedSelection choose(TopicFilter sharedFilter, Topic topic);

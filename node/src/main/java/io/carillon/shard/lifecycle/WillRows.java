@@ -142,10 +142,21 @@ record WillRows(ShardContext shard, Sessions sessions) {
                 && will != null
                 && !session.row().hasWill()
                 && Objects.equals(former.row().userName(), session.row().userName())) {
-            save(session, session.row().withWill(will));
+            SessionRow row = session.row().withWill(will);
+            SessionSaved saved = new SessionSaved(row, false);
+            long own = former.row().session();
+            // One record, or the next leader could find the will in both rows, or in neither.
+            shard.journal()
+                    .append(
+                            own == 0
+                                    ? saved
+                                    : new ShardRecord.Combined(
+                                            List.of(saved, StoredSelection.willRemoved(own))));
+            session.replace(row);
             sessions.willRestored(client);
+        } else {
+            delete(former);
         }
-        delete(former);
     }
 
     /** A live row is about to be written by the step that ends or replaces its connection. */

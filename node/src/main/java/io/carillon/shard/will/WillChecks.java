@@ -6,10 +6,12 @@ import io.carillon.record.SessionRow;
 import io.carillon.shard.api.PublishRights;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ShardContext;
+import io.carillon.storage.StorageException;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Authorizes wills, which may take a read of the author's account. On the shard's loop. */
 final class WillChecks {
@@ -57,8 +59,15 @@ final class WillChecks {
         if (next == null || !next.principal().equals(row.principal())) {
             return false;
         }
-        Will earlier = StoredWills.read(shard, row).will();
-        Will later = StoredWills.read(shard, next).will();
+        try {
+            return needSameRights(
+                    StoredWills.read(shard, row).will(), StoredWills.read(shard, next).will());
+        } catch (StorageException _) {
+            return false; // the ordinary check needs no stored will
+        }
+    }
+
+    private static boolean needSameRights(@Nullable Will earlier, @Nullable Will later) {
         return earlier != null
                 && later != null
                 && earlier.message().topic().equals(later.message().topic())

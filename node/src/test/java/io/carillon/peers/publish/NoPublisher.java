@@ -1,5 +1,6 @@
 package io.carillon.peers.publish;
 
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.shard.api.Publication;
@@ -35,6 +36,11 @@ public class NoPublisher implements ShardRouter {
     @Override
     public SharedSelection choose(TopicFilter sharedFilter, Topic topic) {
         throw new AssertionError("no shared subscription is in play: " + sharedFilter);
+    }
+
+    @Override
+    public void correct(Message retained) {
+        throw new UnsupportedOperationException();
     }
 
     @Override

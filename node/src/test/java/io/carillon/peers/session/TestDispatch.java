@@ -3,6 +3,7 @@ package io.carillon.peers.session;
 import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.PublishSequence;
@@ -88,6 +89,11 @@ final class TestDispatch implements ShardRouter {
     @Override
     public SharedSelection choose(TopicFilter sharedFilter, Topic topic) {
         throw new AssertionError("no shared subscription is in play: " + sharedFilter);
+    }
+
+    @Override
+    public void correct(Message retained) {
+        throw new UnsupportedOperationException();
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.carillon.delivery.MessageRouter;
 import io.carillon.delivery.Router;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.session.PublishOutcome;
@@ -134,6 +135,11 @@ public final class PublishGate implements ShardRouter, MessageRouter {
     @Override
     public SharedSelection choose(TopicFilter sharedFilter, Topic topic) {
         return router.choose(sharedFilter, topic);
+    }
+
+    @Override
+    public void correct(Message retained) {
+        router.correct(retained);
     }
 
     @Override

@@ -126,6 +126,10 @@ final class Inbound {
         }
         long doneAt = processedAt();
         busyUntil = Math.max(busyUntil, doneAt);
+        if (session.byPacketId.get(packetId) instanceof Delivery delivery) {
+            delivery.finishedAt =
+                    Math.max(delivery.finishedAt, doneAt); // the run may end before that
+        }
         run.world.in(doneAt - run.now(), () -> acknowledge(publish));
     }
 
@@ -194,7 +198,7 @@ final class Inbound {
                 publish.retain()
                         && client.filters.stream().noneMatch(each -> each.retainAsPublished);
         boolean corrects =
-                isContested(message)
+                (isContested(message) || followsRetransmission(message))
                         && (replayed || !publish.dup() && client.session().inbox.has(message));
         Delivery delivery =
                 new Delivery(
@@ -229,8 +233,34 @@ final class Inbound {
                                                         || (other.qos == QoS.EXACTLY_ONCE)
                                                                 != (message.qos
                                                                         == QoS.EXACTLY_ONCE))
-                                                && other.sentAt <= message.acknowledgedAt
+                                                && (other.sentAt <= message.acknowledgedAt
+                                                        || isUnstored(other))
                                                 && message.sentAt <= other.acknowledgedAt);
+    }
+
+    /** This client got the write, which the retained store may have rejected. */
+    private boolean isUnstored(Published write) {
+        return write.qos.acknowledged()
+                && !write.isAcknowledged()
+                && client.session().inbox.has(write);
+    }
+
+    /** Clean sessions get the stored value again after a retained QoS 2 write was routed twice. */
+    private boolean followsRetransmission(Published message) {
+        return message.retain
+                && !options.isPersistent()
+                && client.filters.stream().noneMatch(each -> each.text.startsWith("$"))
+                && run.retainedWrites.getOrDefault(message.topic, List.of()).stream()
+                        .anyMatch(
+                                write ->
+                                        write.qos == QoS.EXACTLY_ONCE
+                                                && message.sentAt <= write.acknowledgedAt
+                                                && (write.transmissions > 1
+                                                        || !run.health.wereAllShardsSteady(
+                                                                write.sentAt,
+                                                                Math.min(
+                                                                        write.acknowledgedAt,
+                                                                        run.now()))));
     }
 
     private long processedAt() {

@@ -1,0 +1,43 @@
+package io.carillon.shard.retained;
+
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.shard.api.RetainedPage;
+import io.carillon.shard.api.RetainedSource;
+import io.carillon.shard.state.ShardContext;
+import java.util.Arrays;
+
+/**
+ * A retained QoS 2 message that was routed more than once. The store and a clean session may have
+ * taken it from different attempts, and so end up with different values.
+ *
+ * @param delivered whether the last attempt also went to clean sessions
+ */
+public record RepeatedWrite(ShardContext shard, Message message, boolean delivered) {
+    private static final long RETRY_MILLIS = 1_000;
+
+    /** Call it on the shard's loop, once the message is stored. */
+    public void correctSubscribers() {
+        RetainedSource store = shard.retained();
+        store.read(
+                store.retained(TopicFilter.of(message.topic().name())),
+                page -> shard.later(() -> compare(page)));
+    }
+
+    private void compare(RetainedPage page) {
+        if (page.stalled()) {
+            shard.schedule(RETRY_MILLIS, this::correctSubscribers);
+            return;
+        }
+        if (page.rows().isEmpty() && message.expired(shard.now())) {
+            return;
+        }
+        Message stored =
+                page.rows().isEmpty()
+                        ? Message.of(message.topic(), new byte[0])
+                        : page.rows().getFirst().message();
+        if (!delivered || !Arrays.equals(stored.payload(), message.payload())) {
+            shard.publisher().get().correct(stored);
+        }
+    }
+}
