@@ -223,7 +223,10 @@ record AdminApi(
         } catch (PemException e) {
             throw new StartException("the admin API can't use admin.tls: " + e.getMessage());
         } catch (IOException e) {
-            throw notServed("admin.bind", admin.bind(), e);
+            // gRPC wraps the errors of its socket.
+            throw e.getCause() == null
+                    ? new StartException("the admin API can't use a token file: " + e.getMessage())
+                    : notServed("admin.bind", admin.bind(), e);
         }
     }
 

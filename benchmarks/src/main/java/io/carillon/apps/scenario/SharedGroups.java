@@ -9,6 +9,8 @@ import io.carillon.apps.client.Message;
 import io.carillon.apps.run.Run;
 import io.carillon.apps.run.Scenario;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Replicas of a service in a shared subscription, with persistent sessions. */
 final class SharedGroups {
@@ -61,21 +63,28 @@ final class SharedGroups {
 
     private static void frozenMember(Run run) {
         Inbox done = run.inbox("the group");
-        run.connect(MEMBERS - 1, i -> member(run, Library.of(i), i, done));
+        Set<Client> reconnected = ConcurrentHashMap.newKeySet();
+        List<Client> healthy =
+                run.connect(
+                        MEMBERS - 1,
+                        i -> member(run, Library.of(i), i, done).onConnect(reconnected::add));
         Client producer = run.connect(run.client(HIVEMQ, "producer").persistent());
         run.repeat(
                 round -> {
+                    reconnected.clear();
                     Client frozen =
                             run.connect(
                                     member(run, HIVEMQ, MEMBERS, done).manualAcks((_, _) -> {}));
                     List<String> jobs = round.texts("job", 240);
                     jobs.forEach(job -> producer.send(Message.of("jobs", job, 1)));
                     // Less than their share, because a fault may disconnect a healthy member.
+                    // If it disconnects them all, the frozen one rightly gets every job.
                     run.expect.eventually(
                             "the healthy members' jobs",
                             () ->
                                     jobs.stream().filter(done::contains).count()
-                                            >= jobs.size() / MEMBERS);
+                                                    >= jobs.size() / MEMBERS
+                                            || reconnected.containsAll(healthy));
                     run.expect.success(frozen.crash());
                     run.connect(member(run, HIVEMQ, MEMBERS, done));
                     run.expect.atLeastOnce(done, jobs);

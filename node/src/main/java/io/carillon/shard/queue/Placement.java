@@ -5,7 +5,6 @@ import static io.carillon.session.PublishOutcome.Stored.STORED;
 import io.carillon.backpressure.Cause;
 import io.carillon.config.node.WorkQueueConfig.WhenFull;
 import io.carillon.mqtt.packet.Message;
-import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.Queued;
@@ -16,13 +15,11 @@ import io.carillon.session.OutboxSender;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Dropped;
 import io.carillon.session.PublishOutcome.Reason;
-import io.carillon.session.UnsentWills;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.evict.EvictedSessions;
 import io.carillon.shard.queue.PendingCommits.Placed;
 import io.carillon.shard.state.Client;
-import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ExpiredMessages;
 import io.carillon.shard.state.PublisherBrake;
@@ -45,7 +42,7 @@ final class Placement {
     private final PendingCommits commits;
     private final Verdicts verdicts;
     private final EvictedSessions evicted;
-    private final HeldQos0 held;
+    private final Qos0Delivery qos0;
 
     Placement(
             ShardContext shard,
@@ -58,7 +55,7 @@ final class Placement {
         this.commits = commits;
         this.verdicts = verdicts;
         this.evicted = evicted;
-        this.held = new HeldQos0(shard, scheduler);
+        this.qos0 = new Qos0Delivery(shard, scheduler);
     }
 
     /** Whether the queue can answer a publisher with a rejection when it is full. */
@@ -337,7 +334,7 @@ final class Placement {
                             ? null
                             : SinkWriter.offer(shard, queue.client(), publication, reserve);
             if (isPlaced(queue, queued)) {
-                seen(publication, queue.client());
+                RetainedFeed.noteDelivered(shard, scheduler, publication, queue.client());
                 if (crowded && !reserve && SinkWriter.holdsBack(shard, sink)) {
                     slowDown(queue);
                 }
@@ -387,27 +384,9 @@ final class Placement {
         DurableSession session = subscriber.session();
         QoS qos = publication.qos().min(target.qos()); // [MQTT-3.8.4-8]
         boolean retain = publication.retain() && target.retainAsPublished(); // [MQTT-3.3.1-12]
-        if (!qos.acknowledged()) {
-            if (subscriber.online()
-                    && sendAtQos0(
-                            publication,
-                            new Publish(
-                                    publication.message(),
-                                    qos,
-                                    retain,
-                                    false,
-                                    0,
-                                    target.identifiers(),
-                                    0),
-                            subscriber)) {
-                return true;
-            }
-            // QoS 1 and 2 wait for a client that is not there [MQTT3-3.1.2-5].
-            if (!subscriber.online() && !queuesQos0WhileOffline(publication, subscriber)) {
-                shard.metrics().droppedOffline.increment();
-                drop(client, publication, qos, DropRecord.Reason.OFFLINE);
-                return true;
-            }
+        // QoS 1 and 2 wait for a client that is not there [MQTT3-3.1.2-5].
+        if (!qos.acknowledged() && qos0.deliver(publication, retain, target, subscriber)) {
+            return true;
         }
         if (!subscriber.access().admits(publication.message(), qos)) {
             return true;
@@ -425,7 +404,7 @@ final class Placement {
         if (queued == null) {
             shard.metrics().queueFull.increment();
             drop(client, publication, qos, DropRecord.Reason.QUEUE_FULL);
-            missed(publication, client, session);
+            RetainedFeed.noteDropped(shard, scheduler, publication, subscriber);
             return false;
         }
         String willOf = publication.willOf();
@@ -436,71 +415,8 @@ final class Placement {
         shard.queues().add(session.row().session(), queued);
         placed.add(new Placed(client, session, queued.seq()));
 
-        seen(publication, client);
+        RetainedFeed.noteDelivered(shard, scheduler, publication, client);
         return true;
-    }
-
-    /** A takeover leaves no gap, unless filling it could displace acknowledged messages. */
-    private boolean queuesQos0WhileOffline(Publication publication, DurableSubscriber subscriber) {
-        Outbox outbox = subscriber.session().outbox();
-        return shard.settings().qos0WhileOffline()
-                || (subscriber.client().takingOver
-                        && !outbox.isCrowded()
-                        && !outbox.isFullFor(publication.message().bytes()));
-    }
-
-    /** Sends or drops the packet; false if it has to be queued behind other QoS 0 messages. */
-    private boolean sendAtQos0(
-            Publication publication, Publish packet, DurableSubscriber subscriber) {
-        Client client = subscriber.client();
-        Outbox outbox = subscriber.session().outbox();
-        OutboxSender sender = outbox.sender();
-        UnsentWills wills = sender == null ? null : sender.unsentWills();
-        if (wills != null && wills.has(publication.publisherId(), packet.message().topic())) {
-            if (wills.hold(publication.publisherId(), packet)) {
-                seen(publication, client);
-            } else {
-                dropAsSlow(publication, subscriber);
-            }
-        } else if (outbox.holdsQos0()) {
-            if (sender == null || !sender.followQos0(packet)) {
-                return false;
-            }
-            seen(publication, client);
-        } else if (held.mustWait(subscriber)) {
-            seen(publication, client); // or a replay could queue an older value behind it
-            return held.hold(
-                    subscriber,
-                    packet.message(),
-                    () -> sendOrDrop(publication, packet, subscriber));
-        } else if (sendOrDrop(publication, packet, subscriber)) {
-            seen(publication, client);
-        }
-        return true;
-    }
-
-    /** Returns false if the client reads too slowly. */
-    private boolean sendOrDrop(
-            Publication publication, Publish packet, DurableSubscriber subscriber) {
-        Client client = subscriber.client();
-        OutboxSender sender = subscriber.session().outbox().sender();
-        ClientEffects effects = new ClientEffects(shard, client);
-        if (!effects.congested()
-                || (sender != null
-                        && client.listening() != null
-                        && sender.takeReserve(packet.message()))) {
-            effects.send(packet);
-            effects.flush();
-            return true;
-        }
-        dropAsSlow(publication, subscriber);
-        return false;
-    }
-
-    private void dropAsSlow(Publication publication, DurableSubscriber subscriber) {
-        shard.metrics().droppedSlowReader.increment();
-        drop(subscriber.client(), publication, QoS.AT_MOST_ONCE, DropRecord.Reason.SLOW_READER);
-        missed(publication, subscriber.client(), subscriber.session());
     }
 
     private void drop(Client client, Publication publication, QoS qos, DropRecord.Reason reason) {
@@ -516,19 +432,5 @@ final class Placement {
                         drop(subscriber.client(), publication, qos, DropRecord.Reason.NOT_STORED);
                     }
                 });
-    }
-
-    private void seen(Publication publication, Client client) {
-        Client.Feed feed =
-                publication.retain() ? RetainedFeed.pending(shard, client, scheduler) : null;
-        if (feed != null) {
-            feed.seen(publication.message().topic());
-        }
-    }
-
-    private void missed(Publication publication, Client client, DurableSession session) {
-        if (publication.retain() && client.isConnected()) {
-            RetainedFeed.of(shard, client, session, scheduler).missed(publication.message());
-        }
     }
 }

@@ -11,10 +11,12 @@ import io.carillon.retain.RetainedLookups.Lookup;
 import io.carillon.session.DurableSession;
 import io.carillon.session.Effects;
 import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.ReplayScan;
 import io.carillon.shard.api.RetainedPage;
 import io.carillon.shard.api.RetainedQuery;
 import io.carillon.shard.state.Client;
+import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ReplayProgress;
 import io.carillon.shard.state.ShardContext;
 import java.util.ArrayList;
@@ -426,5 +428,25 @@ public final class RetainedFeed implements Client.Feed {
 
     private Subscription subscription(String filter) {
         return Objects.requireNonNull(session.subscriptions().get(filter));
+    }
+
+    /** The client gets this publication, so a replay must not follow it with an older value. */
+    static void noteDelivered(
+            ShardContext shard, SendScheduler scheduler, Publication publication, Client client) {
+        Client.Feed feed = publication.retain() ? pending(shard, client, scheduler) : null;
+        if (feed != null) {
+            feed.seen(publication.message().topic());
+        }
+    }
+
+    static void noteDropped(
+            ShardContext shard,
+            SendScheduler scheduler,
+            Publication publication,
+            DurableSubscriber subscriber) {
+        if (publication.retain() && subscriber.client().isConnected()) {
+            of(shard, subscriber.client(), subscriber.session(), scheduler)
+                    .missed(publication.message());
+        }
     }
 }
