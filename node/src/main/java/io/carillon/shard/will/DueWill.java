@@ -132,7 +132,8 @@ public final class DueWill {
     }
 
     private void failed(RuntimeException e) {
-        if (!(e instanceof ShardStopped) && !failureLogged) {
+        // A stopped shard may have lost its last write. The will is then still in its former row.
+        if (shard.journal().leads() && !(e instanceof ShardStopped) && !failureLogged) {
             failureLogged = true;
             LOG.error("cannot publish the will of client {}; retrying", clientId(), e);
         }

@@ -71,7 +71,7 @@ final class ByteStream {
                     }
                     if (segment.length == 0) {
                         finished = true;
-                        endedAt = world.now();
+                        noteEnd();
                     } else {
                         arrived.add(segment);
                         beganAt = Math.min(beganAt, world.now());
@@ -90,8 +90,15 @@ final class ByteStream {
         byte[] segment = arrived.poll();
         if (segment != null) {
             unreadBytes -= segment.length;
+            noteEnd();
         }
         return segment;
+    }
+
+    private void noteEnd() {
+        if (isFinished()) {
+            endedAt = Math.min(endedAt, world.now());
+        }
     }
 
     boolean isCongested() {

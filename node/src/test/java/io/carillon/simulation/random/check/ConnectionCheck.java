@@ -156,7 +156,9 @@ public record ConnectionCheck(RunContext run, Findings findings, Client client) 
         long sentAt = request.sentAt;
         Published message = request.message;
         if (sentAt + RESPONSE_MILLIS < connection.observedUntil()) {
-            long deadline = connection.deadlines.after(sentAt, RESPONSE_MILLIS);
+            long deadline =
+                    connection.deadlines.after(
+                            sentAt + willWaitMillis(connection, request), RESPONSE_MILLIS);
             findings.owe(Obligation.PROMPT_RESPONSE)
                     .unless(
                             isPostponed(sentAt, deadline) || deadline >= connection.observedUntil(),
@@ -195,6 +197,16 @@ public record ConnectionCheck(RunContext run, Findings findings, Client client) 
                             "without a fault or limit for",
                             request);
         }
+    }
+
+    /** A CONNECT waits up to three seconds for an earlier will, which added partitions may hold. */
+    private long willWaitMillis(Connection connection, Request request) {
+        return request.type.equals("Connect")
+                        && connection.number > 0
+                        && connection.will != null
+                        && !run.health.growth().isCalm(request.sentAt, request.sentAt)
+                ? 3_000
+                : 0;
     }
 
     /** With paceByAcknowledgements, these responses stay behind the backlog of a slow client. */

@@ -61,6 +61,7 @@ public final class Health {
     private final Map<Fault, Map<SimNode, Long>> injections = new EnumMap<>(Fault.class);
     private final Timeline failover = new Timeline();
     private final Timeline growth = new Timeline();
+    private long grewAt = -AFTERMATH_MILLIS;
     private final TreeMap<Long, Long> clockErrors = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
 
     /** A node that has lost its replicas, until the cluster has had time to replace them. */
@@ -76,6 +77,11 @@ public final class Health {
             episodes.add(episode);
             if (!impact.onlyDelays() && run.plan.nodes() > 1) {
                 failover.disturb(run.now(), run.now() + impact.failoverMillis());
+                if (run.now() - grewAt < AFTERMATH_MILLIS) { // it continues after the failover
+                    growth.disturb(run.now(), run.now() + 2 * AFTERMATH_MILLIS);
+                    failover.disturb(
+                            run.now(), run.now() + impact.failoverMillis() + AFTERMATH_MILLIS);
+                }
             }
         }
         return episode;
@@ -106,6 +112,8 @@ public final class Health {
 
     /** Adding partitions while a node is down pauses their publishers for about five seconds. */
     public void growthBegins() {
+        grewAt = run.now();
+
         // During a fault, it may first have to wait for the failover.
         growth.disturb(run.now(), run.now() + (episodes.isEmpty() ? 1 : 2) * AFTERMATH_MILLIS);
         if (!episodes.isEmpty()) {

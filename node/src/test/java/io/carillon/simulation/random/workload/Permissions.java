@@ -6,6 +6,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.simulation.random.check.DeliveryCheck;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Clients;
+import io.carillon.simulation.random.client.Connection;
 import io.carillon.simulation.random.client.Options;
 import io.carillon.simulation.random.client.Session;
 import io.carillon.simulation.random.history.Check;
@@ -166,11 +167,14 @@ public final class Permissions implements Workload {
         for (Client tenant : tenants) {
             for (Session session : tenant.sessions) {
                 for (Delivery delivery : session.inbox.all()) {
+                    Connection connection = tenant.connections.get(delivery.connection);
+                    // A paced client's window is authorized when it is filled, like a socket's
+                    // buffer.
                     long writtenFrom =
-                            tenant.connections
-                                    .get(delivery.connection)
-                                    .link
-                                    .disturbedSince(delivery.at);
+                            run.settings.pacesByAcknowledgements()
+                                            && tenant.options.processingMillis > 0
+                                    ? Math.max(connection.openedAt, delivery.message.sentAt)
+                                    : connection.link.disturbedSince(delivery.at);
                     if (delivery.message.topic.equals("data/1")
                             && permitted.isCalm(writtenFrom - EFFECT_MILLIS, delivery.at)) {
                         findings.report(

@@ -90,11 +90,27 @@ public final class Retained implements Workload {
 
     private void trackValues(Client client) {
         client.onMessage =
-                publish ->
-                        values.computeIfAbsent(client.session(), _ -> new HashMap<>())
-                                .put(
-                                        publish.message().topic().name(),
-                                        Optional.ofNullable(run.identify(publish.message())));
+                publish -> {
+                    Published message = run.identify(publish.message());
+                    Map<String, Optional<Published>> seen =
+                            values.computeIfAbsent(client.session(), _ -> new HashMap<>());
+                    String topic = publish.message().topic().name();
+                    // MQTT repeats an unacknowledged QoS 1 message, but not the QoS 2 message
+                    // behind it.
+                    boolean repeat =
+                            publish.dup()
+                                    && message != null
+                                    && client.session().inbox.of(message).size() > 1
+                                    && valueAt(client, topic)
+                                            .filter(
+                                                    last ->
+                                                            last.qos == QoS.EXACTLY_ONCE
+                                                                    && last.number > message.number)
+                                            .isPresent();
+                    if (!repeat) {
+                        seen.put(topic, Optional.ofNullable(message));
+                    }
+                };
     }
 
     private Optional<Published> valueAt(Client client, String topic) {
