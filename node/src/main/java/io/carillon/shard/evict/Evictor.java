@@ -118,15 +118,16 @@ public final class Evictor {
 
     private @Nullable List<Fingerprint> filtersIfEvictable(Client client) {
         DurableSession session = client.requireSubscriber().session();
+        if (!shard.settings().sessions().isEvictable(session.row())
+                || client.requireSubscriber().isProtected()) {
+            return null;
+        }
         if (needsExtendedEviction(session)
                 && !shard.settings().features().allows(Capability.EXTENDED_EVICTION)) {
             awaitingFinalize.add(client);
             return null;
         }
-        return shard.settings().sessions().isEvictable(session.row())
-                        && !client.requireSubscriber().isProtected()
-                ? SummaryPage.fingerprints(session.subscriptions().values())
-                : null;
+        return SummaryPage.fingerprints(session.subscriptions().values());
     }
 
     private boolean needsExtendedEviction(DurableSession session) {

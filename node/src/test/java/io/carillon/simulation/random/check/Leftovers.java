@@ -29,7 +29,7 @@ final class Leftovers {
             DeliveryGate waiting waitingBytes
             DeliverySender inFlight unsent
             DeliveryStream bytes
-            EvictedSessions routed subscribers
+            EvictedSessions routed
             EvictedStore otherRows progress removed updated
             Evictor awaitingFinalize ended reloaded
             ExactlyOncePublishes held heldBytes

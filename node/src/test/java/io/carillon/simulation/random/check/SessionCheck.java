@@ -31,7 +31,9 @@ public record SessionCheck(RunContext run, Findings findings, Client client) {
                 check(connection, next);
             }
         }
-        if (client.isConnected() && client.session().awaitsRelease()) {
+        // Below feature level 3, a denied message is dropped even if it is in flight.
+        boolean mayBeDropped = client.options.mayBeDenied && run.plan.featureLevel() < 3;
+        if (client.isConnected() && client.session().awaitsRelease() && !mayBeDropped) {
             findings.report(Check.PROTOCOL, client.connection(), "still waits for a PUBREL");
         }
     }

@@ -160,7 +160,15 @@ public final class DeviceStatus implements Workload {
         if (inbox.has(connection.will)
                 && births.get(next) instanceof Published birth
                 && inbox.has(birth)) {
+            // An abandoned attempt that reaches the broker last is the later connection there.
+            boolean arrivedLast =
+                    !connection.wasAccepted()
+                            && next.end != null
+                            && births.get(connection) instanceof Published own
+                            && inbox.has(own)
+                            && position(own) > position(birth);
             findings.owe(Obligation.WILL_ORDER)
+                    .unless(arrivedLast, Excuse.RACE)
                     .require(
                             position(connection.will) < position(birth),
                             connection.will,

@@ -124,6 +124,15 @@ public final class Pipelining implements Workload {
                                                             .isCalm(reading.sentAt, until)
                                                     || !isCollecting(reading.sentAt, until)),
                                     Excuse.LEADER_CHANGE)
+                            // QoS 0 is dropped rather than delivered behind the next connection's
+                            // messages.
+                            .unless(
+                                    !reading.qos.acknowledged()
+                                            && run.plan.nodes() > 1
+                                            && connection.deadlines.nextAttemptAt()
+                                                    < connection.deadlines.after(
+                                                            reading.sentAt, 100),
+                                    Excuse.RACE)
                             .require(
                                     collector.session().inbox.has(reading),
                                     reading,
