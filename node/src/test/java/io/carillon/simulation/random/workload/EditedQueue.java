@@ -63,7 +63,11 @@ public final class EditedQueue extends EditedDefinition {
 
     @Override
     Map<String, String> drawSettings(boolean isNew) {
+        int before = partitions;
         partitions = Math.max(isNew ? 1 : partitions, 1 + run.world.upTo(PARTITIONS_MAX));
+        if (!isNew && partitions > before) {
+            run.health.growthBegins();
+        }
         filter = run.any(FILTERS);
         return Map.of(
                 "filter",
