@@ -63,9 +63,9 @@ public final class EditedQueue extends EditedDefinition {
 
     @Override
     Map<String, String> drawSettings(boolean isNew) {
-        int before = partitions;
-        partitions = Math.max(isNew ? 1 : partitions, 1 + run.world.upTo(PARTITIONS_MAX));
-        if (!isNew && partitions > before) {
+        int before = isNew ? 1 : partitions;
+        partitions = Math.max(before, 1 + run.world.upTo(PARTITIONS_MAX));
+        if (partitions > before) {
             run.health.growthBegins();
         }
         filter = run.any(FILTERS);
