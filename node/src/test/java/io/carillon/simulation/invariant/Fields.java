@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads private fields, so that the product needs no code for these checks. */
-final class Fields {
+public final class Fields {
     private static final ClassValue<Map<String, Field>> DECLARED =
             new ClassValue<>() {
                 @Override
@@ -21,7 +21,7 @@ final class Fields {
     private Fields() {}
 
     /** Follows a path such as {@code queues.blocks}; null if a step is null. */
-    static Object read(Object root, String path) {
+    public static Object read(Object root, String path) {
         if (root == null) {
             return null;
         }

@@ -4,9 +4,11 @@ import static io.carillon.simulation.random.history.Timeline.NEVER;
 import static io.carillon.simulation.random.history.Timeline.SLOT_MILLIS;
 
 import io.carillon.shard.Shards;
+import io.carillon.simulation.invariant.Fields;
 import io.carillon.simulation.random.plan.Fault;
 import io.carillon.simulation.world.SimNode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -61,7 +63,7 @@ public final class Health {
     private final Map<Fault, Map<SimNode, Long>> injections = new EnumMap<>(Fault.class);
     private final Timeline failover = new Timeline();
     private final Timeline growth = new Timeline();
-    private long grewAt = -AFTERMATH_MILLIS;
+
     private final TreeMap<Long, Long> clockErrors = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
 
     /** A node that has lost its replicas, until the cluster has had time to replace them. */
@@ -77,11 +79,6 @@ public final class Health {
             episodes.add(episode);
             if (!impact.onlyDelays() && run.plan.nodes() > 1) {
                 failover.disturb(run.now(), run.now() + impact.failoverMillis());
-                if (run.now() - grewAt < AFTERMATH_MILLIS) { // it continues after the failover
-                    growth.disturb(run.now(), run.now() + 2 * AFTERMATH_MILLIS);
-                    failover.disturb(
-                            run.now(), run.now() + impact.failoverMillis() + AFTERMATH_MILLIS);
-                }
             }
         }
         return episode;
@@ -112,7 +109,6 @@ public final class Health {
 
     /** Adding partitions while a node is down pauses their publishers for about five seconds. */
     public void growthBegins() {
-        grewAt = run.now();
 
         // During a fault, it may first have to wait for the failover.
         growth.disturb(run.now(), run.now() + (episodes.isEmpty() ? 1 : 2) * AFTERMATH_MILLIS);
@@ -157,10 +153,31 @@ public final class Health {
         if (!episodes.isEmpty()) {
             run.nodes.stream().filter(works.negate()).forEach(node -> mark(unready(node)));
         }
+        if (!episodes.isEmpty()
+                && run.plan.nodes() > 1
+                && run.nodes.stream().anyMatch(Health::awaitsGrowthFence)) {
+            mark(growth);
+            mark(failover);
+        }
         sampleLeaders();
         if (run.clockErrorMillis != clockErrors.lastEntry().getValue()) {
             clockErrors.put(now - SLOT_MILLIS, run.clockErrorMillis);
         }
+    }
+
+    /** Each step of a growth waits for the nodes that are down. */
+    private static boolean awaitsGrowthFence(SimNode node) {
+        return node.isUp()
+                && Stream.of("fencing", "late")
+                        .map(
+                                field ->
+                                        Fields.read(
+                                                node.core().messages(),
+                                                "router.order.fences." + field))
+                        .anyMatch(
+                                each ->
+                                        each instanceof Collection<?> waiting
+                                                && !waiting.isEmpty());
     }
 
     private void sampleLeaders() {

@@ -163,10 +163,7 @@ public final class DeviceStatus implements Workload {
             // An abandoned attempt that reaches the broker last is the later connection there.
             boolean arrivedLast =
                     !connection.wasAccepted()
-                            && next.end != null
-                            && births.get(connection) instanceof Published own
-                            && inbox.has(own)
-                            && position(own) > position(birth);
+                            && inbox.of(connection.will).getFirst().at >= next.endedAt;
             findings.owe(Obligation.WILL_ORDER)
                     .unless(arrivedLast, Excuse.RACE)
                     .require(

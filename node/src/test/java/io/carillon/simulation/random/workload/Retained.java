@@ -293,8 +293,14 @@ public final class Retained implements Workload {
      * values.
      */
     private boolean mayLackCorrection(Client mirror, List<Published> last) {
-        if (run.plan.nodes() == 1 || last.size() == 1) {
+        if (last.size() == 1) {
             return false;
+        }
+        if (run.plan.nodes() == 1) { // a crash may leave a write in the store or in the queue only
+            return mirror.options.isPersistent()
+                    && last.stream()
+                            .anyMatch(
+                                    each -> each.qos == QoS.EXACTLY_ONCE && each.transmissions > 1);
         }
 
         long from = last.getFirst().sentAt;
