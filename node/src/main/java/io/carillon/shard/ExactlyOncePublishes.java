@@ -154,7 +154,7 @@ final class ExactlyOncePublishes {
                 exchange.attempt() == null && !shard.settings().isClustered()
                         ? numbered.sentAs(packet)
                         : numbered;
-        boolean rewrites = packet.retain() && (!isNew || exchange.isRetry());
+        boolean rewrites = packet.retain() && exchange.sequence().repeat();
         // A leadership transfer may be abandoned, and the exchange must keep its number then.
         Receipt receipt =
                 shard.receipt(

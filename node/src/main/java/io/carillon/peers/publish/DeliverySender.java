@@ -271,6 +271,12 @@ final class DeliverySender {
         }
         stream.leader(leader);
         resend(stream);
+        // The former leader may never respond.
+        inFlight.entrySet()
+                .removeIf(
+                        frame ->
+                                frame.getValue().pending().stream()
+                                        .noneMatch(each -> each.isIn(frame.getKey())));
     }
 
     private void resend(DeliveryStream stream) {

@@ -275,6 +275,9 @@ public final class Retained implements Workload {
                             last.stream().anyMatch(each -> leaves(each, value))
                                     && mayLackCorrection(mirror, last),
                             Excuse.RACE)
+                    .unless(
+                            last.stream().anyMatch(each -> mayMissSlowWrite(mirror, each)),
+                            Excuse.RACE)
                     .require(
                             value.equals(stored.getFirst()),
                             mirror,
@@ -313,6 +316,20 @@ public final class Retained implements Workload {
                 || mirror.options.isPersistent()
                         && (correctedBy == NEVER
                                 || !run.health.shardOf(mirror.id).isCalm(from, correctedBy));
+    }
+
+    /** A replay waits 2.5 seconds for a write, and only clean sessions are corrected later. */
+    private static boolean mayMissSlowWrite(Client mirror, Published write) {
+        return mirror.options.isPersistent()
+                && mirror.connections.stream()
+                        .flatMap(each -> each.requests.stream())
+                        .anyMatch(
+                                request ->
+                                        request.type.equals("Subscribe")
+                                                && request.sentAt < write.acknowledgedAt
+                                                && request.answeredAt > write.sentAt + 2_500
+                                                && request.answeredAt != NEVER
+                                                && write.acknowledgedAt > write.sentAt + 2_500);
     }
 
     private static boolean leaves(Published write, Optional<Published> value) {
