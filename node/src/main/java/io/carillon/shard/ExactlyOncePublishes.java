@@ -154,14 +154,15 @@ final class ExactlyOncePublishes {
                 exchange.attempt() == null && !shard.settings().isClustered()
                         ? numbered.sentAs(packet)
                         : numbered;
-        boolean rewrites = packet.retain() && exchange.sequence().repeat();
+        // In a cluster, clean sessions also drop a number that they know.
+        boolean delivers = !exchange.isRetry() && (isNew || !shard.settings().isClustered());
         // A leadership transfer may be abandoned, and the exchange must keep its number then.
         Receipt receipt =
                 shard.receipt(
                         outcome -> {
                             shard.whenWritable(() -> routed(client, session, exchange, outcome));
-                            if (rewrites && outcome.isSuccess()) {
-                                new RepeatedWrite(shard, packet.message(), !exchange.isRetry())
+                            if (packet.retain() && exchange.sequence().repeat()) {
+                                new RepeatedWrite(shard, packet.message(), delivers, outcome)
                                         .correctSubscribers();
                             }
                         });

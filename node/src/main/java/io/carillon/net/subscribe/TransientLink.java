@@ -7,7 +7,6 @@ import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Pubcomp;
 import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.Pubrel;
-import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.net.backpressure.ReceiveQuota;
@@ -108,10 +107,9 @@ public final class TransientLink implements SessionLink {
         session.refuse(packetId);
     }
 
-    /** Whether it has asked for messages that may not get lost on a connection that stands. */
+    /** Whether it has ever subscribed at QoS 1 or 2: it may unsubscribe before a gap is noticed. */
     public boolean isOwedMessages() {
-        return session.subscriptions().stream()
-                .anyMatch(each -> each.options().maximumQos() != QoS.AT_MOST_ONCE);
+        return subscriptions != null && subscriptions.wantedAcknowledgedQos();
     }
 
     /** A work queue was declared, changed or deleted. */

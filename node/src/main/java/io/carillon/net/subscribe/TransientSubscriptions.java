@@ -44,6 +44,8 @@ final class TransientSubscriptions {
     /** SUBSCRIBEs that wait for other nodes. */
     private int subscribing;
 
+    private boolean wantedAcknowledgedQos;
+
     /** By filter; null until it subscribes to a work queue. */
     private @Nullable Map<String, QueueWorker> workers;
 
@@ -112,6 +114,7 @@ final class TransientSubscriptions {
             return ReasonCode.QUOTA_EXCEEDED;
         }
         boolean fresh = session.subscribe(subscription);
+        wantedAcknowledgedQos |= subscription.options().maximumQos().acknowledged();
         if (workQueues().joinedBy(subscription.filter()) != null) {
             workers = workers == null ? new LinkedHashMap<>() : workers;
             return ReasonCode.granted(QoS.AT_LEAST_ONCE); // it joins after SUBACK
@@ -131,6 +134,10 @@ final class TransientSubscriptions {
         }
         // [MQTT-3.8.4-7]
         return ReasonCode.granted(subscription.options().maximumQos());
+    }
+
+    boolean wantedAcknowledgedQos() {
+        return wantedAcknowledgedQos;
     }
 
     private boolean isFullFor(Subscription subscription) {

@@ -2,6 +2,7 @@ package io.carillon.shard.retained;
 
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.RetainedPage;
 import io.carillon.shard.api.RetainedSource;
 import io.carillon.shard.state.ShardContext;
@@ -13,11 +14,16 @@ import java.util.Arrays;
  *
  * @param delivered whether the last attempt also went to clean sessions
  */
-public record RepeatedWrite(ShardContext shard, Message message, boolean delivered) {
+public record RepeatedWrite(
+        ShardContext shard, Message message, boolean delivered, PublishOutcome outcome) {
     private static final long RETRY_MILLIS = 1_000;
 
-    /** Call it on the shard's loop, once the message is stored. */
+    /** On the shard's loop. */
     public void correctSubscribers() {
+        if (!outcome.isSuccess() && !(outcome instanceof PublishOutcome.Dropped)) {
+            return;
+        }
+
         RetainedSource store = shard.retained();
         store.read(
                 store.retained(TopicFilter.of(message.topic().name())),
@@ -29,8 +35,8 @@ public record RepeatedWrite(ShardContext shard, Message message, boolean deliver
             shard.schedule(RETRY_MILLIS, this::correctSubscribers);
             return;
         }
-        if (page.rows().isEmpty() && message.expired(shard.now())) {
-            return;
+        if (page.rows().isEmpty() && (message.expired(shard.now()) || !outcome.isSuccess())) {
+            return; // nobody has deleted it
         }
         Message stored =
                 page.rows().isEmpty()

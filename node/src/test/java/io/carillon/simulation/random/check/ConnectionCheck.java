@@ -209,9 +209,13 @@ public record ConnectionCheck(RunContext run, Findings findings, Client client) 
                 : 0;
     }
 
-    /** With paceByAcknowledgements, these responses stay behind the backlog of a slow client. */
+    /**
+     * These responses stay behind a slow client's backlog if it is paced, or has regained withheld
+     * messages.
+     */
     private boolean isPaced(Request request) {
-        return run.settings.pacesByAcknowledgements()
+        return (run.settings.pacesByAcknowledgements()
+                        || client.options.mayBeDenied && request.type.equals("Pubrec"))
                 && client.options.processingMillis > 0
                 && List.of("Subscribe", "Unsubscribe", "Pubrec").contains(request.type);
     }

@@ -288,7 +288,9 @@ record SubscriberCheck(
 
     /** Beyond {@code mqtt.outbound.maxBytes}, a slow reader loses QoS 0 messages. */
     private boolean mayBeCongested(Connection connection, long at) {
-        long since = connection.link.disturbedSince(at);
+        long since =
+                connection.link.disturbedSince(at)
+                        - (run.settings.pacesByAcknowledgements() ? Deadlines.DELIVERY_MILLIS : 0);
         return since < at
                 && run.messages.stream()
                                 .filter(each -> each.sentAt >= since && each.sentAt <= at)
