@@ -160,6 +160,7 @@ public final class RetainedLookups {
      * @return false on overflow: the caller must discard what it has read
      */
     public boolean supersede(Topic topic, int max) {
+        missed.remove(topic);
         deleted.remove(topic);
         boolean fits = superseded.size() < max;
         if (!fits) {

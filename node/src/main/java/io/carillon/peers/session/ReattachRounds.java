@@ -84,7 +84,9 @@ final class ReattachRounds {
         round.missing.put(peers.self(), 0);
         asked.put(shard, round);
         others.forEach(each -> peers.tell(each, call));
-        toSelf.accept(call);
+        // Behind the redirects that the shard has queued here, or their connections count as
+        // announced.
+        loop.execute(() -> toSelf.accept(call));
         loop.schedule(REPEAT_MILLIS, () -> repeat(call));
     }
 

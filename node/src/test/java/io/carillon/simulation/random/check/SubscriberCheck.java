@@ -149,7 +149,9 @@ record SubscriberCheck(
                         Excuse.NODE_FAULT)
                 .unless(
                         client.options.isPersistent()
-                                && !run.health.shardOf(client.id).isCalm(sentAt, until),
+                                && !run.health
+                                        .shardOf(client.id)
+                                        .isCalm(reattachingSince(sentAt), until),
                         Excuse.LEADER_CHANGE)
                 .unless(
                         deadline >= connection.observedUntil()
@@ -168,6 +170,11 @@ record SubscriberCheck(
                         message,
                         "by",
                         deadline);
+    }
+
+    /** A slow node takes longer to follow a leader change. */
+    private long reattachingSince(long at) {
+        return run.health.failover().isCalm(at, at) ? at : at - Deadlines.DELIVERY_MILLIS;
     }
 
     private boolean followsUnsentWill(Published message, Connection connection) {

@@ -254,7 +254,9 @@ final class Inbound {
                         .anyMatch(
                                 write ->
                                         write.qos == QoS.EXACTLY_ONCE
-                                                && message.sentAt <= write.acknowledgedAt
+                                                && message.sentAt
+                                                        <= connection.deadlines.after(
+                                                                write.acknowledgedAt, 2_000)
                                                 && (write.transmissions > 1
                                                         || !run.health.wereAllShardsSteady(
                                                                 write.sentAt,

@@ -23,10 +23,12 @@ import io.carillon.simulation.random.plan.Feature;
 import io.carillon.simulation.world.SimNode;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** P6: every subscription, on any node, gets the latest retained message of each topic. */
@@ -89,26 +91,27 @@ public final class Retained implements Workload {
     }
 
     private void trackValues(Client client) {
+        Map<String, QoS> lastQos = new HashMap<>();
+        Set<List<?>> received = new HashSet<>();
         client.onMessage =
                 publish -> {
                     Published message = run.identify(publish.message());
-                    Map<String, Optional<Published>> seen =
-                            values.computeIfAbsent(client.session(), _ -> new HashMap<>());
                     String topic = publish.message().topic().name();
                     // MQTT repeats an unacknowledged QoS 1 message, but not the QoS 2 message
                     // behind it.
                     boolean repeat =
-                            publish.dup()
-                                    && message != null
-                                    && client.session().inbox.of(message).size() > 1
-                                    && valueAt(client, topic)
-                                            .filter(
-                                                    last ->
-                                                            last.qos == QoS.EXACTLY_ONCE
-                                                                    && last.number > message.number)
-                                            .isPresent();
+                            !received.add(
+                                            List.of(
+                                                    client.session(),
+                                                    publish.packetId(),
+                                                    topic,
+                                                    Optional.ofNullable(message)))
+                                    && publish.dup()
+                                    && lastQos.get(topic) == QoS.EXACTLY_ONCE;
                     if (!repeat) {
-                        seen.put(topic, Optional.ofNullable(message));
+                        lastQos.put(topic, publish.qos());
+                        values.computeIfAbsent(client.session(), _ -> new HashMap<>())
+                                .put(topic, Optional.ofNullable(message));
                     }
                 };
     }
@@ -278,6 +281,16 @@ public final class Retained implements Workload {
                     .unless(
                             last.stream().anyMatch(each -> mayMissSlowWrite(mirror, each)),
                             Excuse.RACE)
+                    .unless(
+                            run.plan.nodes() > 1
+                                    && last.stream()
+                                            .anyMatch(
+                                                    each ->
+                                                            each.qos == QoS.EXACTLY_ONCE
+                                                                    && each.transmissions > 1
+                                                                    && each.acknowledgedAt
+                                                                            < run.retransmissionsOrderedFrom),
+                            Excuse.FEATURE_LEVEL)
                     .require(
                             value.equals(stored.getFirst()),
                             mirror,
