@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.peers.session.TestConnection.Options;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -114,6 +116,25 @@ class ReattachAuditTest {
         cluster.advanceMillis(1_100);
         assertEquals(ReasonCode.SESSION_TAKEN_OVER, former.closed);
         assertTrue(next.isIn());
+    }
+
+    /** P2: the loop may pick up a call ahead of the redirects that the shard has posted. */
+    @Test
+    void aLeaderAnswersItselfOnlyAfterItsOwnRedirectedConnections() {
+        TestConnection local = TestConnection.ask(first, "c", Options.DURABLE);
+        cluster.run();
+        AtomicInteger announcedAtEnd = new AtomicInteger(-1);
+        first.cluster.execute(
+                () ->
+                        first.sessions.awaitReattach(
+                                shard,
+                                List.of(),
+                                Fencing.NONE,
+                                _ -> announcedAtEnd.set(local.announcements)));
+        first.shardLoop.execute(() -> cluster.shards.get(shard).pause(true));
+        first.shardLoop.runUntilIdle();
+        cluster.run();
+        assertEquals(1, announcedAtEnd.get());
     }
 
     /** The answer to what it asked before it was forgotten says nothing. */

@@ -40,6 +40,7 @@ final class TestConnection implements ClientChannel, FailoverReplay.ToSession {
     @Nullable Attached attached;
     @Nullable ReasonCode refused;
     @Nullable ReasonCode closed;
+    int announcements;
     private @Nullable FailoverReplay replay;
     private final List<Packet> batch = new ArrayList<>();
     private boolean gone;
@@ -350,6 +351,8 @@ final class TestConnection implements ClientChannel, FailoverReplay.ToSession {
 
     @Override
     public void leaderChanged() {
+        announcements++;
+
         // A shard of this node has a thread of its own, which may be the faster one.
         node.shardLoop.runUntilIdle();
         node.io.execute(
