@@ -1,6 +1,7 @@
 package io.carillon.simulation.random.check;
 
 import io.carillon.metrics.Metric;
+import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.retain.RetainedMessages;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Options;
@@ -27,7 +28,13 @@ public record MetricsCheck(RunContext run, Findings findings, List<Client> clien
         long retained = retainedRows();
         gauge(Metric.RETAINED_MESSAGES, retained, retained);
 
-        counter(Metric.PROTOCOL_ERRORS, 0, 0);
+        // The probe of a replaced connection may exceed its window.
+        long probes =
+                clients.stream()
+                        .flatMap(each -> each.connections.stream())
+                        .filter(each -> each.lateReason == ReasonCode.RECEIVE_MAXIMUM_EXCEEDED)
+                        .count();
+        counter(Metric.PROTOCOL_ERRORS, 0, probes);
         counter(Metric.DELAYED_PUBLISHED, 0, run.plan.has(Feature.DELAYED) ? Long.MAX_VALUE : 0);
         if (run.messages.stream().noneMatch(each -> run.mayHaveExpired(each, run.now()))) {
             counter(Metric.DROPPED_EXPIRED, 0, 0);

@@ -258,7 +258,7 @@ final class Inbound {
                                                         <= connection.deadlines.after(
                                                                 write.acknowledgedAt, 2_000)
                                                 && (write.transmissions > 1
-                                                        || !run.health.wereAllShardsSteady(
+                                                        || run.health.haveShardsChanged(
                                                                 write.sentAt,
                                                                 Math.min(
                                                                         write.acknowledgedAt,

@@ -180,6 +180,12 @@ public final class Health {
                                                 && !waiting.isEmpty());
     }
 
+    /** Also notices a leader change in the current slot. */
+    public boolean haveShardsChanged(long from, long until) {
+        sampleLeaders();
+        return !wereAllShardsSteady(from, until);
+    }
+
     private void sampleLeaders() {
         for (int shard = 0; shard < run.plan.shards(); shard++) {
             int leader = run.cluster.leaderOf(shard);
