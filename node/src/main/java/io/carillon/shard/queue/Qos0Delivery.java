@@ -72,11 +72,8 @@ final class Qos0Delivery {
             }
             RetainedFeed.noteDelivered(shard, scheduler, publication, client);
         } else if (held.mustWait(subscriber)) {
-            RetainedFeed.noteDelivered(
-                    shard,
-                    scheduler,
-                    publication,
-                    client); // or a replay could queue an older value behind it
+            // Already now, or a replay could queue an older value behind it.
+            RetainedFeed.noteDelivered(shard, scheduler, publication, client);
             return held.hold(
                     subscriber,
                     packet.message(),
