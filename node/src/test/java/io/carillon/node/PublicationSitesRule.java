@@ -31,8 +31,10 @@ final class PublicationSitesRule {
             case SYS -> List.of("SysPublisher", "BridgeHostAdapter");
             case DEAD_LETTER_TOPIC -> List.of("DeadLetters");
             case HANDOVER -> List.of("HoldingQueue", "GroupMembership");
+            // A correction only starts a replay.
+            case RETAINED_REPLAY -> List.of("SubscriberDelivery");
             // These write to one queue, without the router.
-            case IMPORT_QUEUED, RETAINED_REPLAY, DEAD_LETTER_REPLAY -> List.of();
+            case IMPORT_QUEUED, DEAD_LETTER_REPLAY -> List.of();
         };
     }
 
