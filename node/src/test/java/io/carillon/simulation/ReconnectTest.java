@@ -345,6 +345,20 @@ class ReconnectTest {
     }
 
     @Test
+    void aLateAttemptDoesNotRepeatWhatTheLiveConnectionHasCompleted() {
+        start(true, 1);
+        sendLate(connect(ID, false), publish("reading", QoS.EXACTLY_ONCE), DISCONNECT);
+        Device device = connected(leader);
+        device.send(publish("reading", QoS.EXACTLY_ONCE));
+        bed.step(300);
+        device.send(new Pubrel(1));
+        bed.step(1_000);
+        device.send(DISCONNECT);
+        bed.step(8_000);
+        assertEquals(List.of("reading"), monitor.topics());
+    }
+
+    @Test
     void aPauseDoesNotMakeASensorsAttemptLookNew() {
         start(true, 1);
         bed.machine(follower).pause(1_800);

@@ -109,7 +109,17 @@ final class ConnectProbes {
             decide(probe, ProbeVerdict.PROCEED);
         } else if (qos2 && probe.request.sessionExpirySeconds() > 0) {
             probe.queued = true; // only the session can detect a retransmission
-            shard.schedule(QUEUED_MILLIS_MAX, () -> decide(probe, ProbeVerdict.NO_TAKEOVER));
+            Runnable giveWay = () -> decide(probe, ProbeVerdict.NO_TAKEOVER);
+            shard.schedule(QUEUED_MILLIS_MAX, giveWay);
+            // A live client retransmits these messages itself, and may complete them before it
+            // leaves.
+            var _ =
+                    current.probe(
+                            state -> {
+                                if (state instanceof Liveness.Waiting) {
+                                    shard.later(giveWay);
+                                }
+                            });
         } else {
             decide(probe, ProbeVerdict.NO_TAKEOVER);
         }
