@@ -59,7 +59,7 @@ final class VersionTest {
     /** Otherwise there is no rolling upgrade, or no rollback. */
     @Test
     void sharesAClusterWithThePreviousRelease() throws IOException {
-        Release previous = Release.parse("0.2.0");
+        Release previous = Release.parse("0.3.0");
         Release current = Release.parse(declared());
 
         assertTrue(current.compareTo(previous) > 0);
