@@ -20,6 +20,9 @@ public record WillCheck(RunContext run, Findings findings, Client observer, Clie
     /** Delays are checked once a second. */
     private static final long SWEEP_MILLIS = 1_200;
 
+    /** A full queue delays an acknowledgement for this long. */
+    private static final long BRAKE_MILLIS = 5_000;
+
     /** Also marks the wills that every other receiver must get. */
     public void check() {
         for (Connection connection : client.connections) {
@@ -168,8 +171,7 @@ public record WillCheck(RunContext run, Findings findings, Client observer, Clie
         Findings.Claim claim =
                 findings.owe(delayed ? Obligation.DELAYED_WILL : Obligation.WILL)
                         .unless(mayBeCancelled, Excuse.POSTPONED);
-        long deadline =
-                observer.session().deliveredBy(run.health.growth().afterCalm(publishedBy, 0));
+        long deadline = observer.session().deliveredBy(routedBy(connection, publishedBy));
         if (!will.qos.acknowledged()) {
             claim.unless(
                     !run.timeline.isCalm(connection.endedAt - Health.AFTERMATH_MILLIS, deadline)
@@ -179,5 +181,14 @@ public record WillCheck(RunContext run, Findings findings, Client observer, Clie
             will.acknowledgedAt = connection.endedAt;
         }
         claim.require(arrivedAt < deadline, will, "of", connection, "did not arrive by", deadline);
+    }
+
+    /** On its way to an added partition, a will waits for its client's earlier messages. */
+    private long routedBy(Connection connection, long publishedBy) {
+        Timeline growth = run.health.growth();
+        boolean braked =
+                connection.wasHeldBack(connection.endedAt)
+                        && !growth.isCalm(connection.openedAt - BRAKE_MILLIS, publishedBy);
+        return growth.afterCalm(publishedBy + (braked ? BRAKE_MILLIS : 0), 0);
     }
 }

@@ -193,10 +193,17 @@ public final class Health {
             List<?> leadership = List.of(leader, run.cluster.epochOf(shard));
             if (!leadership.equals(leaders.put(shard, leadership))
                     || leader < 0
+                    || !episodes.isEmpty() && isPaused(run.cluster.nodes().get(leader), shard)
                     || !lossy(run.cluster.nodes().get(leader)).isCalm(run.now(), run.now())) {
                 shard(shard).disturb(run.now() - 2 * SLOT_MILLIS, run.now() + SLOT_MILLIS);
             }
         }
+    }
+
+    /** A fault can make the broker's own transfer fail, after it has detached the clients. */
+    private static boolean isPaused(SimNode leader, int shard) {
+        Object[] shards = (Object[]) Fields.read(leader.core().shards(), "shards");
+        return Boolean.TRUE.equals(Fields.read(shards[shard], "leadership.journal.paused"));
     }
 
     private void mark(Timeline timeline) {

@@ -44,6 +44,11 @@ public record Impact(Kind kind, List<SimNode> nodes) {
 
     /** How long the clients of other nodes may have to wait. */
     public long failoverMillis() {
-        return kind == Kind.ASYMMETRIC ? 11_000 : 5_000;
+        return switch (kind) {
+            case ASYMMETRIC -> 11_000;
+            // A slow node keeps serving, and a probe needs about thirteen of its round trips.
+            case DELAY -> 7_000;
+            default -> 5_000;
+        };
     }
 }
