@@ -289,6 +289,12 @@ public final class Lease implements HeartbeatPayload, Executor {
         return !view.names().contains(node) && untilMillis(relied.answerMillis()) > nowMillis();
     }
 
+    /** True if the lease rests on a view with the node, and only on heartbeats after that time. */
+    public boolean isRenewedSince(NodeId node, long millis) {
+        loop.assertInside();
+        return isHeld() && view.names().contains(node) && untilMillis(0) > endMillis(millis, 0);
+    }
+
     /** Whom this node counts on may have changed. */
     public void look() {
         loop.assertInside();

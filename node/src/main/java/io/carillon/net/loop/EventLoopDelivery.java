@@ -215,12 +215,16 @@ public final class EventLoopDelivery implements DeliveryLoop {
     }
 
     private void deliver(Publication publication, Targets targets) {
+        RetainedConflicts resolver = publication.retain() ? conflicts : null;
         if (publication.source() == Publication.Source.CORRECTION) {
-            RetainedConflicts.forCorrectable(
-                    targets, subscriber -> redeliver(subscriber, publication.message()));
+            if (resolver != null) {
+                resolver.doubt(publication.message(), targets);
+            } else {
+                RetainedConflicts.forCorrectable(
+                        targets, subscriber -> redeliver(subscriber, publication.message()));
+            }
             return;
         }
-        RetainedConflicts resolver = publication.retain() ? conflicts : null;
         if (resolver != null) {
             resolver.delivered(publication, targets);
         }

@@ -246,7 +246,9 @@ final class ClusterProtocols {
                         others::isLeaving);
 
         dispatcher.members(others::isThere);
-        dispatcher.on(PeerMessageType.EXCLUDED, (_, _) -> missed.excluded());
+        dispatcher.on(
+                PeerMessageType.EXCLUDED,
+                (from, _) -> missed.excluded(from, leasing.lease().nowMillis()));
         dispatcher.on(PeerMessageType.LEAVING, (from, _) -> others.leaves(from));
         dispatcher.on(
                 PeerMessageType.MET,
@@ -274,7 +276,10 @@ final class ClusterProtocols {
                     missed.resumed(); // first, so that a replaced connection receives nothing
                     traffic.control().gate().open();
                 },
-                parts.publishGate()::look,
+                () -> {
+                    missed.held(lease::isRenewedSince);
+                    parts.publishGate().look();
+                },
                 settings.minorityGraceMillis(),
                 joined);
     }

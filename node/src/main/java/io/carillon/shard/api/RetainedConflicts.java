@@ -76,8 +76,28 @@ public final class RetainedConflicts {
         if (targets.size() == 0 || targets.any().sharedFilter() != null) {
             return;
         }
-        Topic topic = publication.message().topic();
-        Write write = new Write(writer(publication), checksum(publication.message()), ++delivered);
+        note(
+                publication.message().topic(),
+                writer(publication),
+                checksum(publication.message()),
+                targets);
+    }
+
+    /**
+     * These subscribers may lack the stored value. They get it like the loser of a conflict, so
+     * that it does not overtake earlier writes that are still on their way here.
+     */
+    public void doubt(Message stored, Targets targets) {
+        int payload = checksum(stored);
+        note(stored.topic(), -1, payload, targets);
+        note(stored.topic(), -2, ~payload, targets);
+        if (!conflicts.containsKey(stored.topic())) {
+            forCorrectable(targets, subscriber -> host.redeliver(subscriber, stored));
+        }
+    }
+
+    private void note(Topic topic, int publisher, int payload, Targets targets) {
+        Write write = new Write(publisher, payload, ++delivered);
         Write previous = recent.putLast(topic.name().hashCode(), write);
         if (recent.size() > TOPICS_MAX) {
             recent.pollFirstEntry();

@@ -365,7 +365,8 @@ final class Run {
         run.world.pass(8_000);
         run.active = false;
         faults.repairAll();
-        await("the cluster recovers", faults::isHealthy);
+        // These faults overlap even with SINGLE_FAULTS.
+        await("the cluster recovers", RECOVERY_MILLIS, faults::isHealthy);
     }
 
     /** Reports what a check still finds when the time is up. */
@@ -407,8 +408,12 @@ final class Run {
     }
 
     private void await(String what, BooleanSupplier condition) {
+        await(what, recoveryMillis(), condition);
+    }
+
+    private void await(String what, long millis, BooleanSupplier condition) {
         run.trace.add("waiting until", what);
-        if (!run.world.passUntil(recoveryMillis(), condition)) {
+        if (!run.world.passUntil(millis, condition)) {
             run.findings.report(
                     faults.withBadStore().isEmpty() ? Check.LIVENESS : Check.DISK_RECOVERY,
                     "timed out before",

@@ -30,8 +30,8 @@ public final class MissedMessages {
     /** Nodes that had given this one up since the lease ended. */
     private final Set<NodeId> returned = new HashSet<>();
 
-    /** Unlike {@link #excluded}, also while the lease was still held. */
-    private boolean everExcluded;
+    /** When each node reported an exclusion; unlike {@link #excluded}, also under the lease. */
+    private final Map<NodeId, Long> reports = new HashMap<>();
 
     private boolean excluded;
 
@@ -66,9 +66,14 @@ public final class MissedMessages {
     }
 
     /** A node has let another go on without this one, though it may not have given it up itself. */
-    public void excluded() {
-        everExcluded = true;
+    public void excluded(NodeId by, long nowMillis) {
+        reports.put(by, nowMillis);
         excluded |= !isHeld.getAsBoolean();
+    }
+
+    /** Forgets the exclusions that the lease has outlasted, so that no later fault counts them. */
+    public void held(BiPredicate<NodeId, Long> isRenewedSince) {
+        reports.entrySet().removeIf(each -> isRenewedSince.test(each.getKey(), each.getValue()));
     }
 
     /** The lease is about to be held again: whoever subscribes from now on misses nothing. */
@@ -77,7 +82,7 @@ public final class MissedMessages {
             disconnect.run();
         }
         returned.clear();
-        everExcluded = false;
+        reports.clear();
         excluded = false;
         restarted.clear();
     }
@@ -95,7 +100,8 @@ public final class MissedMessages {
         int size = clusterSize.getAsInt();
         long silent = size - 1 - witnesses;
         if (!returned.isEmpty()) {
-            return everExcluded || silent > 1; // one node alone has no quorum
+            // A quorum that includes a witness was reported.
+            return !reports.isEmpty() || silent > size / 2;
         }
         return excluded ? silent > 0 : !restarted.isEmpty() && silent > size / 2;
     }

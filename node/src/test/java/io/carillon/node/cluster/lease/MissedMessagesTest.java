@@ -6,6 +6,8 @@ import io.carillon.cluster.DiskId;
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Connections are ended only if the others went on without this node. */
 class MissedMessagesTest {
@@ -65,18 +67,18 @@ class MissedMessagesTest {
         missed.met(new NodeId("witness"), new Incarnation(new DiskId(0, 8), 1, 1));
         meets(1);
         held = false;
-        missed.excluded();
+        missed.excluded(new NodeId("witness"), 10);
         resume();
         assertEquals(0, ended, "all are there to say so");
 
         witnessIsUp = false;
-        missed.excluded();
+        missed.excluded(new NodeId("witness"), 10);
         held = false;
         resume();
         assertEquals(0, ended, "the lease outlasted it");
 
         held = false;
-        missed.excluded();
+        missed.excluded(new NodeId("witness"), 10);
         resume();
         assertEquals(1, ended);
     }
@@ -89,7 +91,7 @@ class MissedMessagesTest {
         meets(1);
         resume();
         assertEquals(0, ended);
-        missed.excluded();
+        missed.excluded(new NodeId("witness"), 10);
         held = false;
         meets(1);
         resume();
@@ -115,5 +117,32 @@ class MissedMessagesTest {
         held = false;
         resume();
         assertEquals(0, ended);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, 1", "11, 0"})
+    void anExclusionCountsUntilTheLeaseIsRenewed(long renewedAt, int expected) {
+        missed.met(new NodeId("witness"), new Incarnation(new DiskId(0, 8), 1, 1));
+        meets(1);
+        missed.excluded(new NodeId("witness"), 10);
+        missed.held((_, since) -> renewedAt > since);
+        held = false;
+        meets(1);
+        resume();
+        assertEquals(expected, ended);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "2, 0"})
+    void twoOfFiveNodesAreNoQuorum(int witnesses, int expected) {
+        size = 5;
+        for (int i = 0; i < witnesses; i++) {
+            missed.met(new NodeId("witness" + i), new Incarnation(new DiskId(1, i), 1, 1));
+        }
+        meets(1);
+        held = false;
+        meets(1);
+        resume();
+        assertEquals(expected, ended);
     }
 }
