@@ -116,4 +116,34 @@ class SilentFailureTest {
         healthy.forEach(node -> assertEquals(0, node.lapses(), node + " was unready"));
         assertEquals(List.of(), simulation.world().violations);
     }
+
+    /** A peer may hear of the new leadership first, and of the former process's end later. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aNodeThatRestartsAtOnceDelaysNoClient(long seed) {
+        begin(seed);
+        faulty.kill();
+        simulation.pass(70);
+        faulty.start();
+        for (int i = 0; i < 100 && !faulty.leads(0); i++) {
+            for (SimNode node : healthy) {
+                var _ = node.raft().transfer(new ShardId(0), faulty.id());
+            }
+            simulation.pass(50);
+        }
+        simulation.await(
+                "all list the new process",
+                4_000,
+                () ->
+                        healthy.stream()
+                                .allMatch(
+                                        node ->
+                                                node.members().present().stream()
+                                                        .anyMatch(
+                                                                peer ->
+                                                                        peer.incarnation().boot()
+                                                                                == 2)));
+        clients.forEach(client -> client.connect(healthy.getLast(), false));
+        simulation.await("all are served", 1_500, () -> clients.stream().allMatch(SimClient::isIn));
+    }
 }

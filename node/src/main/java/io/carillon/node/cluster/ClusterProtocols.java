@@ -235,7 +235,7 @@ final class ClusterProtocols {
 
     private void announceLeaders() {
         leaderships.said().shareThrough(services.map());
-        leaderships.register(dispatcher, sender, loop);
+        leaderships.register(dispatcher, sender);
         leaderships.announcer().start();
     }
 
@@ -253,6 +253,8 @@ final class ClusterProtocols {
         dispatcher.on(
                 PeerMessageType.MET,
                 (from, start, _) -> {
+                    // It may have dropped this process's leaderships with those of the last.
+                    leaderships.renewal().run();
                     traffic.forgottenBy(from);
                     missed.met(from, start);
                 });

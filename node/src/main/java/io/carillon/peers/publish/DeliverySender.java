@@ -38,6 +38,7 @@ import org.slf4j.LoggerFactory;
 final class DeliverySender {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.peers.publish");
     private static final long RETRY_MILLIS = 100;
+    private static final long FORMER_LEADER_MILLIS = 1_000;
 
     private static final long NO_RESPONSE = 0;
 
@@ -277,6 +278,24 @@ final class DeliverySender {
                         frame ->
                                 frame.getValue().pending().stream()
                                         .noneMatch(each -> each.isIn(frame.getKey())));
+        // A frame has one response, so its other parts would wait for that leader too.
+        List<Long> split =
+                inFlight.entrySet().stream()
+                        .filter(
+                                frame ->
+                                        frame.getValue().pending().stream()
+                                                .anyMatch(
+                                                        each ->
+                                                                each.stream().equals(stream)
+                                                                        && !each.isIn(
+                                                                                frame.getKey())))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        if (!split.isEmpty()) {
+            loop.schedule(
+                    FORMER_LEADER_MILLIS,
+                    () -> split.forEach(number -> responded(number, NOT_LEADER, List.of())));
+        }
     }
 
     private void resend(DeliveryStream stream) {

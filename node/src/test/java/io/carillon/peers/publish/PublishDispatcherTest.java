@@ -209,6 +209,34 @@ final class PublishDispatcherTest {
     }
 
     @Test
+    void cleanSessionsDoNotWaitForAStalledFormerLeaderOnTheirNode() {
+        lead(B);
+        wantAt(B);
+        PublishReceipt receipt = new PublishReceipt(this::record);
+        dispatcher.deliver(
+                publication(QoS.AT_LEAST_ONCE, "1", false),
+                trie.match(Topic.of("t")).deliveryLoops(),
+                List.of(),
+                List.of(new SharedSelection.One(new SelectedMember.InShard(GROUP, 0), null)),
+                List.of(),
+                receipt);
+        receipt.seal();
+        loop.runUntilIdle();
+        assertEquals(2, peers.take().getFirst().parts().size());
+        lead(C);
+        answer(peers.take().getFirst(), ReasonCode.SUCCESS);
+        assertEquals(List.of(), outcomes);
+
+        loop.advanceMillis(1_000);
+        loop.advanceMillis(RETRY_MILLIS);
+
+        Publishing again = peers.take().getFirst();
+        assertEquals(Part.TRANSIENTS, part(again).shard());
+        answer(again, ReasonCode.SUCCESS);
+        assertEquals(List.of(ReasonCode.SUCCESS), outcomes);
+    }
+
+    @Test
     void withoutALeaderItWaits() {
         publish(QoS.AT_LEAST_ONCE, "1");
         publish(QoS.AT_LEAST_ONCE, "2");

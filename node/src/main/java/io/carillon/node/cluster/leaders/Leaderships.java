@@ -21,7 +21,8 @@ public record Leaderships(
         Leaders leaders,
         LeaderTable leaderTable,
         OwnershipMap said,
-        LeadershipAnnouncer announcer) {
+        LeadershipAnnouncer announcer,
+        Runnable renewal) {
 
     public static Leaderships of(NodeId self, int shards, Loop loop, PeerSender sender) {
         Leaders leaders = new Leaders(loop, shards);
@@ -33,16 +34,16 @@ public record Leaderships(
                                         Delivery.KEPT,
                                         PeerMessageType.LEADERS,
                                         OwnershipBytes.encode(each)));
+        LeadershipAnnouncer announcer = new LeadershipAnnouncer(self, leaders, said, loop);
         return new Leaderships(
                 leaders,
                 new LeaderTable(leaders, shards),
                 said,
-                new LeadershipAnnouncer(self, leaders, said, loop));
+                announcer,
+                new CoalescedBroadcast(loop, () -> sender.others().size(), announcer::renew));
     }
 
-    public void register(PeerMessageDispatcher dispatcher, PeerSender sender, Loop loop) {
-        Runnable renewal =
-                new CoalescedBroadcast(loop, () -> sender.others().size(), announcer::renew);
+    public void register(PeerMessageDispatcher dispatcher, PeerSender sender) {
         dispatcher.onUp(
                 node -> {
                     said.repeat(
