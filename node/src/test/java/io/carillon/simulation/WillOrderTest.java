@@ -39,6 +39,19 @@ class WillOrderTest {
         assertEquals(List.of(ONLINE, OFFLINE), dashboard.numbers);
     }
 
+    @Test
+    void orderingAWillCountsNoFailedRequest() {
+        start(Map.of());
+        ScriptedDevice dashboard = dashboard(dashboardNode);
+        ScriptedDevice device = device(deviceNode, true, 0);
+        long before = bed.machine(deviceNode).failedCalls();
+        device.publish("t", QoS.AT_MOST_ONCE, false, 4, ONLINE);
+        device.socket.close();
+        bed.step(1_000);
+        assertEquals(List.of(ONLINE, OFFLINE), dashboard.numbers);
+        assertEquals(before, bed.machine(deviceNode).failedCalls());
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aWillThatIsStuckInALinkNeitherBlocksNorFollowsTheNextConnection(boolean clean) {

@@ -36,6 +36,12 @@ public final class Lanes implements RaftTransport {
                         .mapToObj(index -> new Lane(self, index))
                         .toList();
         availability = new PeerAvailability(lanes, groups);
+        // The response only tells the sender that its earlier messages have arrived.
+        PeerMessageDispatcher.Answerer barrier = (_, request) -> request.answer(new byte[0]);
+        for (Lane lane : lanes) {
+            lane.dispatcher().onQuestion(PeerMessageType.MET, barrier);
+            lane.dispatcher().onQuestion(PeerMessageType.DONE, barrier);
+        }
     }
 
     /** By index. Any thread. */

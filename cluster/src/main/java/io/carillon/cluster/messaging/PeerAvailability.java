@@ -35,12 +35,6 @@ final class PeerAvailability {
         this.lanes = lanes;
         this.control = lanes.getFirst();
         this.groups = groups;
-        lanes.forEach(
-                lane ->
-                        lane.dispatcher()
-                                .onQuestion(
-                                        PeerMessageType.MET,
-                                        (_, request) -> request.answer(new byte[0])));
     }
 
     /** Called on the lane's loop. */

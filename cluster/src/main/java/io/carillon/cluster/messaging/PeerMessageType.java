@@ -29,7 +29,10 @@ public final class PeerMessageType {
     /** Whether the node leaves, and which it says are gone for good; may be lost. */
     public static final byte INTENTION = 9;
 
-    /** The node does not act on what it knows any more: nobody need wait for it; kept. */
+    /**
+     * The node does not act on what it knows any more: nobody need wait for it; kept. As a request:
+     * a barrier behind the earlier messages, which 0.3.0 answers with a refusal.
+     */
     public static final byte DONE = 10;
 
     /** A question of the admin API. */

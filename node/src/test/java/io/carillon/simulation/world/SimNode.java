@@ -2,6 +2,7 @@ package io.carillon.simulation.world;
 
 import io.carillon.bridge.Bridges;
 import io.carillon.cluster.NodeId;
+import io.carillon.cluster.link.peer.LinkStats;
 import io.carillon.cluster.membership.Members;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.config.ConfigException;
@@ -329,6 +330,14 @@ public final class SimNode {
     /** Sent to and received from other nodes, in all starts. */
     public long linkBytes() {
         return linkBytes;
+    }
+
+    /** What {@code carillon_peer_calls_failed_total} counts, for all peers. */
+    public long failedCalls() {
+        return peer().lanes().stream()
+                .flatMap(lane -> lane.stats().values().stream())
+                .mapToLong(LinkStats::callsFailed)
+                .sum();
     }
 
     public int starts() {
