@@ -30,6 +30,7 @@ import io.carillon.simulation.world.SimCluster;
 import io.carillon.simulation.world.SimNode;
 import io.carillon.simulation.world.SimOperator;
 import io.carillon.simulation.world.World;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -164,6 +165,34 @@ class RouteTemplatesTest {
     }
 
     @Test
+    void aTemplateThatWasOutOfUseSkipsRetainedLookUpsAgain() {
+        start(3, FeatureLevel.LATEST);
+        int home = cluster.leaderOf(0);
+        Wire backend = connect("backend", (home + 1) % 3, true);
+        List<Wire> devices = enroll(true);
+        devices.addAll(renewVacancy(home, true));
+        publish(backend, "dev/a/cmd/on", true);
+        backend.send(
+                new Publish(
+                        Message.of(Topic.of("dev/a/cmd/on"), new byte[0]),
+                        QoS.AT_MOST_ONCE,
+                        true,
+                        false,
+                        0));
+        devices.forEach(Wire::close);
+        world.pass(400_000);
+        for (int i = 0; i < 20; i++) {
+            subscribe(connect("other" + i, home, true), "other/other" + i + "/#");
+        }
+
+        enroll(true);
+        renewVacancy(home, true);
+        long start = world.now();
+        publish(backend, "dev/b/cmd/on", true);
+        assertTrue(world.now() - start > 1_000, "look-ups were being skipped");
+    }
+
+    @Test
     void anOlderRouteConfirmationDoesNotHideARetainedMessage() {
         start(3, FeatureLevel.LATEST, 2);
         String topic = idIn(0, "state/");
@@ -277,19 +306,24 @@ class RouteTemplatesTest {
     }
 
     /** Connects devices until every node or shard announces the templates. */
-    private void enroll(boolean clean) {
+    private List<Wire> enroll(boolean clean) {
+        List<Wire> devices = new ArrayList<>();
         for (int i = 0; i < (clean ? 25 : 54); i++) {
-            device("early-" + clean + i, i < 16 ? 0 : i % cluster.nodes().size(), clean);
+            devices.add(
+                    device("early-" + clean + i, i < 16 ? 0 : i % cluster.nodes().size(), clean));
         }
+        return devices;
     }
 
     /** The first round of promises starts the scans, and the second reports their results. */
-    private void renewVacancy(int node, boolean clean) {
+    private List<Wire> renewVacancy(int node, boolean clean) {
+        List<Wire> scouts = new ArrayList<>();
         for (int round = 0; round < 2; round++) {
             world.pass(1_100);
-            device(idIn(0, "scout" + lastPacketId), node, clean);
+            scouts.add(device(idIn(0, "scout" + lastPacketId), node, clean));
         }
         world.pass(50);
+        return scouts;
     }
 
     private static String idIn(int shard) {

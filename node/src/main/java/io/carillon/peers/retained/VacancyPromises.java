@@ -9,6 +9,7 @@ import io.carillon.shard.api.RetainedPage;
 import io.carillon.shard.api.RetainedQuery;
 import io.carillon.topic.RouteTemplate;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * This node's promises that a route template has no retained message. While one lasts, its shards
- * acknowledge none that matches. After the first such message, it promises no more. On the cluster
- * loop, except for {@link #whenVisible}.
+ * acknowledge none that matches. After the first such message, it promises no more while the
+ * template is in use. On the cluster loop, except for {@link #whenVisible}.
  */
 public final class VacancyPromises {
     /** Below the time for which a route confirmation waits for a retained message. */
@@ -45,6 +46,10 @@ public final class VacancyPromises {
             return !occupied;
         }
 
+        synchronized boolean isPromised(long nowMillis) {
+            return promisedUntilMillis > nowMillis;
+        }
+
         /** Returns the end of the last promise. */
         synchronized long occupy() {
             occupied = true;
@@ -61,6 +66,15 @@ public final class VacancyPromises {
         this.loop = loop;
         this.monotonicMillis = monotonicMillis;
         this.shards = shards;
+    }
+
+    /** Forgets the other templates, unless a promise for them still lasts. */
+    public void retain(Collection<RouteTemplate> inUse) {
+        long now = monotonicMillis.getAsLong();
+        vacancies
+                .entrySet()
+                .removeIf(
+                        each -> !inUse.contains(each.getKey()) && !each.getValue().isPromised(now));
     }
 
     /** Returns the shards that are known to be empty and scans the others, or null to refuse. */

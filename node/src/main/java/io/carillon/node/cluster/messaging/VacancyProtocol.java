@@ -147,6 +147,7 @@ public final class VacancyProtocol implements RetainedSource {
     }
 
     private byte[] promise(RouteTemplate template) {
+        promises.retain(trie.templates().stream().map(TemplateRoute::template).toList());
         BitSet empty = promises.promise(template, ledBy(sender.self()));
         return empty == null
                 ? REFUSAL
