@@ -1,11 +1,13 @@
 package io.carillon.metadata;
 
+import java.util.Optional;
+
 /**
  * Records which streams are spread. All others begin in shard 0, as they did before feature level
  * 4.
  */
 public final class SpreadStreams {
-    /** A row for each such name. It outlives the stream. */
+    /** A row for all names, or else one for each such name, which outlives the stream. */
     public static final MetadataTable TABLE = MetadataTable.global("spread-streams");
 
     private static final String ALL = "*";
@@ -13,7 +15,11 @@ public final class SpreadStreams {
     private SpreadStreams() {}
 
     /** Belongs in the batch that creates a stream, if no messages are stored under its name. */
-    public static MetadataWrite of(String name) {
+    public static Optional<MetadataWrite> add(MetadataStore store, String name) {
+        return contains(store, name) ? Optional.empty() : Optional.of(of(name));
+    }
+
+    private static MetadataWrite of(String name) {
         return MetadataWrite.put(TABLE, name, new byte[] {1});
     }
 

@@ -193,7 +193,7 @@ final class DefinitionEditor<C> {
                     && row.isEmpty()
                     && StreamGuards.isUnused(queues)
                     && store.features().allows(Capability.SPREAD_PARTITIONS)) {
-                writes.add(SpreadStreams.of(name));
+                SpreadStreams.add(store, name).ifPresent(writes::add);
             }
             writes.add(
                     MetadataWrite.put(kind.table(), name, Definition.encode(next.settings()))
