@@ -229,6 +229,7 @@ public final class ClusterMember {
     private void watch() {
         hazelcast.getLifecycleService().addLifecycleListener(this::lifecycle);
         hazelcast.getCluster().addMembershipListener(new Watch());
+        hazelcast.getCluster().addMembershipListener(new DepartedMembers(hazelcast));
         loop.offer(
                 () -> {
                     members.listen(new Expulsion());
