@@ -29,13 +29,7 @@ public final class BindingList {
                 indexOf(
                         lines.stream().takeWhile(line -> !DATA.matcher(line).find()).toList(),
                         BindingList::isHeader);
-        if (header < 0
-                && lines.stream()
-                        .allMatch(
-                                line ->
-                                        line.lastIndexOf(',') > 0
-                                                && !line.contains("\"")
-                                                && !line.endsWith(","))) {
+        if (header < 0 && lines.stream().allMatch(BindingList::isBare)) {
             // In bare lines, a user name may contain any delimiter.
             return lines.stream()
                     .map(line -> line.split(",(?=[^,]*$)", 2))
@@ -67,6 +61,14 @@ public final class BindingList {
             }
         }
         return rows;
+    }
+
+    private static boolean isBare(String line) {
+        int comma = line.lastIndexOf(',');
+        return comma > 0
+                && !line.contains("\"")
+                && !line.substring(0, comma).isBlank()
+                && !line.substring(comma + 1).isBlank();
     }
 
     private static boolean isHeader(String line) {

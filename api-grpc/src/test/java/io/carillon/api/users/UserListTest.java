@@ -197,4 +197,14 @@ final class UserListTest {
                 List.of(new BindingList.Row("CN=a,O=b", "a.pem")),
                 BindingList.read(text.getBytes(StandardCharsets.UTF_16)));
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a,a.pem\nb, \n", "a,a.pem\n ,b.pem\n"})
+    void aBindingWithABlankCellIsRejectedByItsNumber(String text) {
+        Refused refused =
+                assertThrows(
+                        Refused.class,
+                        () -> BindingList.read(text.getBytes(StandardCharsets.UTF_8)));
+        assertTrue(refused.getMessage().contains("entry 2 is not"), refused.getMessage());
+    }
 }
