@@ -52,31 +52,59 @@ final class FailingTopics {
         }
         Suspect suspect =
                 Objects.requireNonNullElse(suspects.find(key), new Suspect(clock.now(), false));
-        // Two retries, because a load balancer may alternate between a working and a broken server.
-        return source.fetchRules(control.get())
+        return askControl(key, control.get())
+                .thenCompose(
+                        _ ->
+                                suspect.confirmed()
+                                        ? judge(key, request, suspect, error)
+                                        : retryTwice(key, request, control.get(), suspect));
+    }
+
+    /**
+     * Twice, because a load balancer may alternate between a working and a broken server. The
+     * source may have failed again by then, so the last retry runs beside another control request.
+     */
+    private CompletableFuture<Dated<SourceRules>> retryTwice(
+            String key, RequestValues request, RequestValues control, Suspect suspect) {
+        return retry(key, request)
+                .exceptionallyCompose(
+                        error -> {
+                            if (isOutage(error)) {
+                                return CompletableFuture.failedFuture(error);
+                            }
+                            CompletableFuture<Dated<SourceRules>> last = retry(key, request);
+                            CompletableFuture<?> works = askControl(key, control);
+                            return last.exceptionallyCompose(
+                                    again ->
+                                            works.thenCompose(
+                                                    _ -> judge(key, request, suspect, again)));
+                        });
+    }
+
+    private CompletableFuture<?> askControl(String key, RequestValues control) {
+        return source.fetchRules(control)
                 .whenComplete(
                         (_, failure) -> {
                             if (failure != null) {
                                 suspects.remove(key);
                             }
-                        })
-                .thenCompose(_ -> retry(key, request, suspect, suspect.confirmed() ? 0 : 2, error));
+                        });
     }
 
-    private CompletableFuture<Dated<SourceRules>> retry(
-            String key, RequestValues request, Suspect suspect, int retries, Throwable error) {
+    private CompletableFuture<Dated<SourceRules>> retry(String key, RequestValues request) {
+        return source.fetchRules(request)
+                .whenComplete(
+                        (_, failure) -> {
+                            if (failure == null) {
+                                suspects.remove(key);
+                            }
+                        });
+    }
+
+    private CompletableFuture<Dated<SourceRules>> judge(
+            String key, RequestValues request, Suspect suspect, Throwable error) {
         if (isOutage(error)) {
             return CompletableFuture.failedFuture(error);
-        }
-        if (retries > 0) {
-            return source.fetchRules(request)
-                    .whenComplete(
-                            (_, failure) -> {
-                                if (failure == null) {
-                                    suspects.remove(key);
-                                }
-                            })
-                    .exceptionallyCompose(next -> retry(key, request, suspect, retries - 1, next));
         }
         long now = clock.now();
         boolean confirmed = now - suspect.since() >= PATIENCE_NANOS;

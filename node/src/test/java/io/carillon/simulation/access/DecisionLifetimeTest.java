@@ -261,6 +261,30 @@ final class DecisionLifetimeTest {
     }
 
     @Test
+    void aSourceThatRecoversBrieflyBetweenTwoHangsLosesNoMessage() {
+        AccessBench.Reader reader = bench.subscribe("ann", true, "a/#");
+        AccessBench.Reader writer = bench.subscribe("bob", true, "b");
+        service.health = SimAuthService.Health.HANGING;
+        writer.publish(1, "a/1");
+        bench.run(500);
+        int onlyAnswered = service.topicRequests + 1;
+        service.allows =
+                _ -> {
+                    service.health =
+                            service.topicRequests == onlyAnswered
+                                    ? SimAuthService.Health.UP
+                                    : SimAuthService.Health.HANGING;
+                    return true;
+                };
+        bench.run(12_000);
+        assertEquals(List.of(), writer.acknowledged);
+        service.allows = _ -> true;
+        service.health = SimAuthService.Health.UP;
+        bench.run(7_000);
+        assertEquals(List.of(1), reader.got);
+    }
+
+    @Test
     void aFailingTopicIsDeniedOnlyWhileTheSourceAnswersForOthers() {
         AccessBench.Reader reader = bench.subscribe("ann", true, "a/#");
         AccessBench.Reader writer = bench.subscribe("bob", true, "b");
