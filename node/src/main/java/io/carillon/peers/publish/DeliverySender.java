@@ -262,6 +262,16 @@ final class DeliverySender {
         } else if (delivery.stream().remove(delivery)) {
             delivery.done(outcome);
         }
+        DeliveryStream stream = delivery.stream();
+        if (stream.hasReachedAGap()) {
+            loop.execute(() -> retryAtGap(stream));
+        }
+    }
+
+    private void retryAtGap(DeliveryStream stream) {
+        if (stream.hasReachedAGap()) {
+            retry(stream);
+        }
     }
 
     private void leaderChanged(int shard, @Nullable NodeId leader) {
@@ -319,20 +329,22 @@ final class DeliverySender {
     private void retryLater() {
         if (!retryScheduled) {
             retryScheduled = true;
-            loop.schedule(RETRY_MILLIS, this::retry);
+            loop.schedule(RETRY_MILLIS, this::retryAll);
         }
     }
 
-    private void retry() {
+    private void retryAll() {
         retryScheduled = false;
-        for (DeliveryStream stream : streams.refused()) {
-            stream.tryAgain();
-            NodeId node = stream.leader();
-            if (stream.shard() == Part.TRANSIENTS && node != null && !peers.mayServe(node)) {
-                abandon(stream);
-            } else {
-                resend(stream);
-            }
+        streams.refused().forEach(this::retry);
+    }
+
+    private void retry(DeliveryStream stream) {
+        stream.tryAgain();
+        NodeId node = stream.leader();
+        if (stream.shard() == Part.TRANSIENTS && node != null && !peers.mayServe(node)) {
+            abandon(stream);
+        } else {
+            resend(stream);
         }
     }
 

@@ -168,6 +168,14 @@ final class DeliveryStream {
         return refused;
     }
 
+    /**
+     * Answers out of order leave gaps, at which a new receiver refuses the rest. It takes that as
+     * soon as all before the gap is answered.
+     */
+    boolean hasReachedAGap() {
+        return refused && oldest != null && oldest.wasRefusedBehindOthers();
+    }
+
     void tryAgain() {
         refused = false;
     }

@@ -33,6 +33,7 @@ final class PendingDelivery {
     private long frame;
 
     private boolean sent;
+    private boolean sentFirst;
     private boolean done;
 
     /** Shared by the deliveries of a message for many shards; else null. */
@@ -120,6 +121,12 @@ final class PendingDelivery {
     void sentIn(long inFrame) {
         sent = true;
         frame = inFrame;
+        sentFirst = number == stream.first();
+    }
+
+    /** Whether it was refused while earlier ones were unanswered. */
+    boolean wasRefusedBehindOthers() {
+        return sent && frame == 0 && !sentFirst;
     }
 
     /** No longer in flight, though an earlier attempt may have arrived. */

@@ -40,6 +40,7 @@ import io.carillon.shard.api.ShardMessage.Purpose;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.api.SharedSelection;
+import io.carillon.shard.queue.SequenceCheck;
 import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Space;
 import io.carillon.storage.memory.MemoryStore;
@@ -51,6 +52,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -273,6 +275,36 @@ final class PublishDispatcherTest {
         assertEquals(List.of(), sent(), "nothing overtakes");
         loop.advanceMillis(RETRY_MILLIS);
         assertEquals(List.of("1:1", "2:2", "3:3"), sent());
+    }
+
+    @Test
+    void answersOutOfOrderDoNotDelayTheNextLeader() {
+        lead(B);
+        for (int i = 1; i <= 5; i++) {
+            publish(QoS.AT_LEAST_ONCE, "m");
+        }
+        List<Publishing> toB = peers.take();
+        answer(toB.get(1), ReasonCode.SUCCESS);
+        answer(toB.get(3), ReasonCode.SUCCESS);
+        lead(C);
+
+        SequenceCheck atC = new SequenceCheck();
+        List<Long> stored = new ArrayList<>();
+        for (List<Publishing> sent = peers.take(); !sent.isEmpty(); sent = peers.take()) {
+            for (Publishing each : sent) {
+                Part part = part(each);
+                if (atC.take(Objects.requireNonNull(part.order(SENDER)))
+                        == SequenceCheck.Place.NEXT) {
+                    stored.add(part.number());
+                    answer(each, ReasonCode.SUCCESS);
+                } else {
+                    sendBack(each);
+                }
+            }
+        }
+
+        assertEquals(List.of(1L, 3L, 5L), stored);
+        assertEquals(0, dispatcher.unansweredBytes());
     }
 
     @Test
