@@ -12,13 +12,16 @@ import io.carillon.mqtt.packet.Will;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which clean sessions a node disconnects after the cluster has gone on without it. */
 class MissedMessagesNoticeTest {
-    private final Testbed bed = new Testbed(1, false, Map.of(), _ -> {});
+    private Testbed bed;
 
     @Test
     void aFormerSubscriberIsDisconnectedButNotAPublisher() {
+        bed = new Testbed(1, false, Map.of(), _ -> {});
         bed.step(1_000);
         ScriptedDevice publisher = device("publisher");
         ScriptedDevice former = device("former").subscribe();
@@ -30,6 +33,30 @@ class MissedMessagesNoticeTest {
         bed.step(1_000);
         assertFalse(former.socket.isOpenAtServer());
         assertTrue(publisher.socket.isOpenAtServer());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1_000, 2_700})
+    void aSubscriberIsDisconnectedAlthoughOneOfTheOtherNodesHangs(int overlapMillis) {
+        bed = new Testbed(1, true, Map.of(), _ -> {});
+        assertTrue(bed.world().passUntil(60_000, bed::isReady));
+        bed.step(1_000);
+        ScriptedDevice subscriber =
+                new ScriptedDevice(bed.world(), bed.machine(2), "subscriber", true, 0, 0)
+                        .subscribe();
+        bed.machine(2).pause(10_000);
+        // Without a quorum meanwhile, the others give the node up and report no exclusion.
+        bed.cut(0, 1);
+        bed.cut(1, 0);
+        bed.step(2_000);
+        bed.heal();
+        bed.step(8_000 - overlapMillis);
+        bed.machine(1).pause(60_000);
+        bed.step(overlapMillis + 1_000);
+
+        assertTrue(bed.world().passUntil(30_000, bed.machine(2)::isReady));
+        bed.step(100);
+        assertFalse(subscriber.socket.isOpenAtServer());
     }
 
     private ScriptedDevice device(String id) {

@@ -289,6 +289,12 @@ public final class Lease implements HeartbeatPayload, Executor {
         return !view.names().contains(node) && untilMillis(relied.answerMillis()) > nowMillis();
     }
 
+    /** True if the lease needs the agreement of that start of the node. */
+    public boolean restsOn(NodeId node, Incarnation incarnation) {
+        loop.assertInside();
+        return view.has(node, incarnation);
+    }
+
     /** True if the lease rests on a view with the node, and only on heartbeats after that time. */
     public boolean isRenewedSince(NodeId node, long millis) {
         loop.assertInside();

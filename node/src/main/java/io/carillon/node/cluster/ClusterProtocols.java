@@ -149,7 +149,7 @@ final class ClusterProtocols {
         missed =
                 new MissedMessages(
                         leasing.lease()::isHeld,
-                        others::isThere,
+                        leasing.lease()::restsOn,
                         members()::size,
                         services.missed());
         followMembers();

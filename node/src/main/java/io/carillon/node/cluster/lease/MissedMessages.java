@@ -17,7 +17,7 @@ import java.util.function.IntSupplier;
  */
 public final class MissedMessages {
     private final BooleanSupplier isHeld;
-    private final BiPredicate<NodeId, Incarnation> isMember;
+    private final BiPredicate<NodeId, Incarnation> isInView;
     private final IntSupplier clusterSize;
     private final Runnable disconnect;
 
@@ -39,14 +39,15 @@ public final class MissedMessages {
      * Nothing was missed.
      *
      * @param isHeld whether this node holds its lease: if so, nobody has gone on without it
+     * @param isInView whether the lease needs a node's agreement; any other may have kept silent
      * @param disconnect ends the clean sessions that may have missed messages or a takeover
      */
     public MissedMessages(
             BooleanSupplier isHeld,
-            BiPredicate<NodeId, Incarnation> isMember,
+            BiPredicate<NodeId, Incarnation> isInView,
             IntSupplier clusterSize,
             Runnable disconnect) {
-        this.isMember = isMember;
+        this.isInView = isInView;
         this.clusterSize = clusterSize;
         this.isHeld = isHeld;
         this.disconnect = disconnect;
@@ -95,7 +96,7 @@ public final class MissedMessages {
                                 node ->
                                         !restarted.contains(node)
                                                 && !returned.contains(node)
-                                                && isMember.test(node, met.get(node)))
+                                                && isInView.test(node, met.get(node)))
                         .count();
         int size = clusterSize.getAsInt();
         long silent = size - 1 - witnesses;
