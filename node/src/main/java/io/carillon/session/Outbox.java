@@ -313,7 +313,7 @@ public final class Outbox {
         store.attached(session, true);
         ReadAhead ready = new ReadAhead(session, store);
         ready.reset(withholds ? 0 : headSeq);
-        sender = new OutboxSender(this, ready, receiveMaximum);
+        sender = new OutboxSender(this, store, ready, receiveMaximum);
     }
 
     /** The client is gone: what was read is forgotten, it stays stored. */
@@ -321,6 +321,7 @@ public final class Outbox {
         if (sender != null) {
             headSeq = oldestSeq();
             sender.unreserveUnsent();
+            sender.forgetStatuses();
             sender.ready.reset(headSeq);
             store.attached(session, false);
             sender = null;

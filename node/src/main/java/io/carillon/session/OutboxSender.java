@@ -28,6 +28,7 @@ public final class OutboxSender {
 
     final ReadAhead ready;
     private final Outbox queue;
+    private final QueueStore store;
     private final int receiveMaximum;
     private final int window;
     private final LinkedHashMap<Integer, Sent> inflight = new LinkedHashMap<>();
@@ -37,7 +38,7 @@ public final class OutboxSender {
     private @Nullable HeldBatch held;
     private @Nullable Qos0Bypass bypass;
     private @Nullable Qos0Reserve reserve;
-    private @Nullable UnsentWills wills;
+    private @Nullable UnsentStatuses statuses;
 
     /** Withheld messages that have a packet identifier, but were not sent under it yet. */
     private Set<Long> unsent = Set.of();
@@ -52,8 +53,9 @@ public final class OutboxSender {
     /** The client has accepted a withheld message in this pass. */
     private boolean restoring;
 
-    OutboxSender(Outbox queue, ReadAhead ready, int receiveMaximum) {
+    OutboxSender(Outbox queue, QueueStore store, ReadAhead ready, int receiveMaximum) {
         this.queue = queue;
+        this.store = store;
         this.ready = ready;
         this.receiveMaximum = receiveMaximum;
         this.window = Math.min(receiveMaximum, queue.limits().inflightMax());
@@ -140,24 +142,64 @@ public final class OutboxSender {
         return bypass != null && bypass.follow(packet);
     }
 
-    public void queuedWill(String clientId, Topic topic, long seq) {
-        if (wills == null) {
-            wills = new UnsentWills();
+    /**
+     * Notes a will or retained message at QoS 1 or 2. Retained ones are frequent, so they count
+     * only if they may have to wait for the client, and while the shard has memory for that.
+     */
+    public void queuedStatus(
+            @Nullable String willOf, boolean retained, Topic topic, long seq, boolean congested) {
+        boolean mayWait = congested || queue.messages() > leastWindow() || !hasWindow();
+        if (willOf != null || (mayWait && store.hasRoomForStatuses())) {
+            statuses = Objects.requireNonNullElseGet(statuses, UnsentStatuses::new);
+            int before = statuses.size();
+            statuses.add(willOf, retained, topic, seq);
+            store.countStatuses(statuses.size() - before);
         }
-        wills.add(clientId, topic, seq);
     }
 
-    public @Nullable UnsentWills unsentWills() {
-        return wills;
+    public @Nullable UnsentStatuses unsentStatuses() {
+        return statuses;
     }
 
-    private void releaseBehindWills(Effects effects) {
-        if (wills != null
-                && held == null
-                && !paused
-                && !holdsQos0()
-                && wills.release(ready.nextSeq(), effects::send)) {
-            wills = null;
+    /** Returns false if QoS 0 messages are due but can't be sent yet, so nothing may pass them. */
+    private boolean releaseBehindStatuses(long nowMillis, Effects effects) {
+        UnsentStatuses tracked = statuses;
+        if (tracked == null) {
+            return true;
+        }
+        if (held != null || paused || holdsQos0()) {
+            return !tracked.hasFollowersBefore(ready.nextSeq());
+        }
+        int before = tracked.size();
+        if (tracked.release(ready.nextSeq(), it -> sendUnlessExpired(it, nowMillis, effects))) {
+            statuses = null;
+        }
+        store.countStatuses(tracked.size() - before);
+        return true;
+    }
+
+    private static void sendUnlessExpired(Publish packet, long nowMillis, Effects effects) {
+        if (packet.message().expired(nowMillis)) {
+            effects.dropped(
+                    new Queued(
+                            0,
+                            packet.qos(),
+                            packet.retain(),
+                            packet.subscriptionIdentifiers(),
+                            null,
+                            packet.message(),
+                            0),
+                    DropListener.Cause.EXPIRED);
+        } else {
+            effects.send(packet);
+        }
+    }
+
+    /** The connection has ended. */
+    void forgetStatuses() {
+        if (statuses != null) {
+            store.countStatuses(-statuses.size());
+            statuses = null;
         }
     }
 
@@ -225,9 +267,9 @@ public final class OutboxSender {
             held.byPacketId.values().forEach(effects::send);
             held = null;
         }
-        releaseBehindWills(effects);
         // [MQTT-3.3.4-9] [MQTT-4.9.0-2]: never more in flight than the client's receive maximum.
-        while (!paused
+        while (releaseBehindStatuses(nowMillis, effects)
+                && !paused
                 && (held == null || !held.isFull())
                 && (hasWindow() || (bypass != null && queue.storesQos0()))
                 && !effects.congested()
@@ -246,7 +288,6 @@ public final class OutboxSender {
             }
             ready.removeFirst();
             send(next, packetId, nowMillis, effects);
-            releaseBehindWills(effects);
         }
     }
 

@@ -246,6 +246,14 @@ final class SessionBench implements QueueStore, Effects {
     }
 
     @Override
+    public void countStatuses(int more) {}
+
+    @Override
+    public boolean hasRoomForStatuses() {
+        return true;
+    }
+
+    @Override
     public boolean isMemoryFull() {
         return readAheadBytes > readAheadBytesMax;
     }

@@ -74,13 +74,9 @@ class WillOrderTest {
     @ValueSource(booleans = {false, true})
     void onlyTheQos0StatusOfItsClientWaitsForAWillBehindAFullWindow(boolean clean) {
         start(Map.of());
-        ScriptedDevice dashboard =
-                new ScriptedDevice(
-                                bed.world(), bed.machine(dashboardNode), "dashboard", clean, 0, 1)
-                        .subscribe("#");
+        ScriptedDevice dashboard = stalledDashboard(clean);
         ScriptedDevice other =
                 new ScriptedDevice(bed.world(), bed.machine(deviceNode), "other", true, 0, 1);
-        dashboard.acknowledges = false;
         other.publish("t", QoS.AT_LEAST_ONCE, false, 4, 7);
         device(deviceNode, true, 0);
         ScriptedDevice next = device(deviceNode, true, 0);
@@ -92,6 +88,43 @@ class WillOrderTest {
         dashboard.acknowledgeAll();
         bed.step(500);
         assertEquals(List.of(7, 6, 8, OFFLINE, ONLINE), dashboard.numbers);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRetainedQos0WillFollowsTheStatusThatWaitsBehindAFullWindow(boolean clean) {
+        start(Map.of());
+        ScriptedDevice dashboard = stalledDashboard(clean);
+        ScriptedDevice device = device(deviceNode, true, 0, QoS.AT_MOST_ONCE);
+        device.publish("backlog", QoS.AT_LEAST_ONCE, false, 4, 7);
+        device.publish("t", QoS.AT_LEAST_ONCE, true, 4, ONLINE);
+        bed.step(500);
+        device.socket.close();
+        bed.step(500);
+        drain(dashboard);
+        assertEquals(List.of(7, ONLINE, OFFLINE), dashboard.numbers);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void retainedWritesOfOneTopicKeepTheirOrderBehindAFullWindow(boolean clean) {
+        start(Map.of());
+        ScriptedDevice dashboard = stalledDashboard(clean);
+        ScriptedDevice first = device(deviceNode, true, 0);
+        ScriptedDevice second =
+                new ScriptedDevice(bed.world(), bed.machine(leader), "second", true, 0, 1);
+        first.publish("backlog", QoS.AT_LEAST_ONCE, false, 4, 2);
+        first.publish("valve", QoS.AT_LEAST_ONCE, true, 4, 3);
+        bed.step(500);
+        second.publish("valve", QoS.AT_MOST_ONCE, true, 4, 4);
+        second.publish("valve", QoS.AT_MOST_ONCE, false, 4, 5);
+        second.publish("stop", QoS.AT_MOST_ONCE, true, 4, 6);
+        bed.step(500);
+        first.publish("valve", QoS.AT_LEAST_ONCE, true, 4, 7);
+        bed.step(500);
+        assertEquals(List.of(2, 6), dashboard.numbers);
+        drain(dashboard);
+        assertEquals(List.of(2, 6, 3, 4, 5, 7), dashboard.numbers);
     }
 
     @Test
@@ -144,11 +177,31 @@ class WillOrderTest {
         return dashboard;
     }
 
+    /** Its window has one message, and it acknowledges none. */
+    private ScriptedDevice stalledDashboard(boolean clean) {
+        ScriptedDevice dashboard =
+                new ScriptedDevice(
+                                bed.world(), bed.machine(dashboardNode), "dashboard", clean, 0, 1)
+                        .subscribe("#");
+        dashboard.acknowledges = false;
+        return dashboard;
+    }
+
+    private void drain(ScriptedDevice dashboard) {
+        dashboard.acknowledges = true;
+        dashboard.acknowledgeAll();
+        bed.step(500);
+    }
+
     private ScriptedDevice device(int node, boolean clean, int willDelaySeconds) {
+        return device(node, clean, willDelaySeconds, QoS.AT_LEAST_ONCE);
+    }
+
+    private ScriptedDevice device(int node, boolean clean, int willDelaySeconds, QoS willQos) {
         Will will =
                 new Will(
                         Message.of(Topic.of("t"), new byte[4]),
-                        QoS.AT_LEAST_ONCE,
+                        willQos,
                         true,
                         willDelaySeconds,
                         -1);

@@ -101,6 +101,14 @@ final class FakeShard implements Effects, QueueStore {
     }
 
     @Override
+    public void countStatuses(int more) {}
+
+    @Override
+    public boolean hasRoomForStatuses() {
+        return true;
+    }
+
+    @Override
     public boolean isMemoryFull() {
         return false;
     }

@@ -22,7 +22,7 @@ import io.carillon.session.Qos0Reserve;
 import io.carillon.session.QueueSize;
 import io.carillon.session.Share;
 import io.carillon.session.TransientSession;
-import io.carillon.session.UnsentWills;
+import io.carillon.session.UnsentStatuses;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.SessionState;
 import io.carillon.shard.replay.StreamReaders;
@@ -56,7 +56,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     private @Nullable JobFeed jobs;
     private @Nullable StreamReaders readers;
     private @Nullable Qos0Reserve reserve;
-    private @Nullable UnsentWills wills;
+    private @Nullable UnsentStatuses statuses;
     private QueuePool.@Nullable Borrower borrower;
 
     private boolean jobWentLast;
@@ -216,11 +216,13 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         QoS qos = publication.qos().min(target.qos()); // [MQTT-3.8.4-8] [MQTT3-3.8.4-6]
         // [MQTT-3.3.1-12] [MQTT-3.3.1-13] [MQTT3-3.3.1-9]
         boolean retain = publication.retain() && target.retainAsPublished();
-        if (wills != null
+        if (statuses != null
                 && !qos.acknowledged()
-                && wills.has(publication.publisherId(), message.topic())) {
-            if (wills.hold(
+                && statuses.blocks(
+                        publication.publisherId(), publication.retain(), message.topic())) {
+            if (statuses.hold(
                     publication.publisherId(),
+                    publication.retain(),
                     new Publish(message, qos, retain, false, 0, target.identifiers(), 0))) {
                 return null;
             }
@@ -234,17 +236,20 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                         retain,
                         target.identifiers(),
                         GroupMembership.share(publication, target.sharedFilter()));
-        String willOf = publication.willOf();
-        if (willOf != null && drop == null && qos.acknowledged() && session.waiting() > 0) {
-            wills = Objects.requireNonNullElseGet(wills, UnsentWills::new);
-            wills.add(willOf, message.topic(), session.position() + session.waiting() - 1);
+        if (drop == null && qos.acknowledged() && session.waiting() > 0 && publication.isStatus()) {
+            statuses = Objects.requireNonNullElseGet(statuses, UnsentStatuses::new);
+            statuses.add(
+                    publication.willOf(),
+                    publication.retain(),
+                    message.topic(),
+                    session.position() + session.waiting() - 1);
         }
         return drop;
     }
 
-    private void releaseBehindWills() {
-        if (wills != null
-                && wills.release(
+    private void releaseBehindStatuses() {
+        if (statuses != null
+                && statuses.release(
                         session.position(),
                         it ->
                                 send(
@@ -253,7 +258,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                                         it.retain(),
                                         it.subscriptionIdentifiers(),
                                         null))) {
-            wills = null;
+            statuses = null;
         }
     }
 
@@ -433,12 +438,12 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
             if (next != null) {
                 jobWentLast = false;
                 write(next);
-                releaseBehindWills();
+                releaseBehindStatuses();
             } else if (!sendJob()) {
                 break;
             }
         }
-        releaseBehindWills(); // a will may also expire or be dropped
+        releaseBehindStatuses(); // a status may also expire or be dropped
 
         account();
     }

@@ -230,6 +230,11 @@ public record Publication(
         return source.isBroker() && sequence != null && sequence.number() == 1 ? publisherId : null;
     }
 
+    /** Whether subscribers may take it for the current state of its topic. */
+    public boolean isStatus() {
+        return retain || willOf() != null;
+    }
+
     /** As it goes back to its shared group. */
     public Publication returned() {
         return with(sequence == null ? null : sequence.unordered()).from(Source.RETURNED);

@@ -20,6 +20,7 @@ import io.carillon.shard.api.Receipt;
 import io.carillon.shard.evict.EvictedSessions;
 import io.carillon.shard.queue.PendingCommits.Placed;
 import io.carillon.shard.state.Client;
+import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ExpiredMessages;
 import io.carillon.shard.state.PublisherBrake;
@@ -407,10 +408,15 @@ final class Placement {
             RetainedFeed.noteDropped(shard, scheduler, publication, subscriber);
             return false;
         }
-        String willOf = publication.willOf();
         OutboxSender sender = session.outbox().sender();
-        if (willOf != null && qos.acknowledged() && sender != null) {
-            sender.queuedWill(willOf, message.topic(), queued.seq());
+        if (publication.isStatus() && qos.acknowledged() && sender != null) {
+            boolean congested = new ClientEffects(shard, client).congested();
+            sender.queuedStatus(
+                    publication.willOf(),
+                    publication.retain(),
+                    message.topic(),
+                    queued.seq(),
+                    congested);
         }
         shard.queues().add(session.row().session(), queued);
         placed.add(new Placed(client, session, queued.seq()));

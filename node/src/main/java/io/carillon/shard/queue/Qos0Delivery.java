@@ -6,7 +6,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.session.DropRecord;
 import io.carillon.session.Outbox;
 import io.carillon.session.OutboxSender;
-import io.carillon.session.UnsentWills;
+import io.carillon.session.UnsentStatuses;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
@@ -59,9 +59,11 @@ final class Qos0Delivery {
         Client client = subscriber.client();
         Outbox outbox = subscriber.session().outbox();
         OutboxSender sender = outbox.sender();
-        UnsentWills wills = sender == null ? null : sender.unsentWills();
-        if (wills != null && wills.has(publication.publisherId(), packet.message().topic())) {
-            if (wills.hold(publication.publisherId(), packet)) {
+        UnsentStatuses statuses = sender == null ? null : sender.unsentStatuses();
+        String publisher = publication.publisherId();
+        if (statuses != null
+                && statuses.blocks(publisher, publication.retain(), packet.message().topic())) {
+            if (statuses.hold(publisher, publication.retain(), packet)) {
                 RetainedFeed.noteDelivered(shard, scheduler, publication, client);
             } else {
                 dropAsSlow(publication, subscriber);

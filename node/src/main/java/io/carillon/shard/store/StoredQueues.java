@@ -14,6 +14,7 @@ import io.carillon.record.ShardRecord.Received;
 import io.carillon.record.WithheldState;
 import io.carillon.session.QueueExit;
 import io.carillon.session.QueueStore;
+import io.carillon.session.UnsentStatuses;
 import io.carillon.session.WithheldMessages;
 import io.carillon.shard.api.QueueCounters;
 import io.carillon.storage.StoreView;
@@ -81,6 +82,8 @@ public final class StoredQueues implements QueueStore {
 
     /** Messages in memory, as their clients are soon to get them. */
     private long readAheadBytes;
+
+    private long statuses;
 
     private final LongSupplier readAheadBytesMax;
 
@@ -335,6 +338,16 @@ public final class StoredQueues implements QueueStore {
     @Override
     public boolean isMemoryFull() {
         return readAheadBytes > readAheadBytesMax.getAsLong();
+    }
+
+    @Override
+    public void countStatuses(int more) {
+        statuses += more;
+    }
+
+    @Override
+    public boolean hasRoomForStatuses() {
+        return statuses * UnsentStatuses.OVERHEAD_BYTES < readAheadBytesMax.getAsLong();
     }
 
     @Override

@@ -66,7 +66,7 @@ final class Leftovers {
             ShardOutbox batch unanswered
             SpilledJobs byKey bytes failures
             StickyBacklog held shares stuck
-            StoredQueues pins readAheadBytes
+            StoredQueues pins readAheadBytes statuses
             StreamReaders awaitingStart unconfirmed
             SummaryPages transitional
             WorkerPool byAttachment workers

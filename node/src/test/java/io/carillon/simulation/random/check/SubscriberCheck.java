@@ -135,9 +135,11 @@ record SubscriberCheck(
                 || session.subscriptions.certain(message, acceptedBy).isEmpty()) {
             return;
         }
-        // It does not wait for acknowledgements, unless it follows its client's will.
+        // It does not wait for acknowledgements, unless it follows a status of its topic.
         long deadline =
-                run.settings.pacesByAcknowledgements() || followsUnsentWill(message, connection)
+                run.settings.pacesByAcknowledgements()
+                                || followsUnsentWill(message, connection)
+                                || followsUnsentRetained(message)
                         ? connection.deadlines.deliveredBy(acceptedBy)
                         : connection.deadlines.after(acceptedBy, Deadlines.DELIVERY_MILLIS / 2);
 
@@ -175,6 +177,18 @@ record SubscriberCheck(
     /** A slow node takes longer to follow a leader change. */
     private long reattachingSince(long at) {
         return run.health.failover().isCalm(at, at) ? at : at - Deadlines.DELIVERY_MILLIS;
+    }
+
+    private boolean followsUnsentRetained(Published message) {
+        return message.retain
+                && session.inbox.all().stream()
+                        .anyMatch(
+                                each ->
+                                        each.message.retain
+                                                && each.qos.acknowledged()
+                                                && each.message.topic.equals(message.topic)
+                                                && each.message.sentAt <= message.sentAt
+                                                && each.at > message.sentAt);
     }
 
     private boolean followsUnsentWill(Published message, Connection connection) {
