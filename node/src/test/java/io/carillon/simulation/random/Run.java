@@ -249,6 +249,7 @@ final class Run {
             }
             await(
                     "a healthy quorum serves every client",
+                    recoveryMillis() + clients.lagMillis(),
                     () ->
                             clients.areServed()
                                     && clients.all().stream()
@@ -270,6 +271,7 @@ final class Run {
         clients.all().forEach(Client::goOnline);
         await(
                 "the cluster recovers",
+                recoveryMillis() + clients.lagMillis(),
                 () ->
                         faults.isHealthy()
                                 && run.timeline.isCalm(run.now() - 1_000, NEVER)
@@ -281,7 +283,7 @@ final class Run {
     private void checkHistory() {
         workloads.forEach(Workload::finish);
         eventually(
-                recoveryMillis(),
+                recoveryMillis() + clients.lagMillis(),
                 findings -> {
                     if (!clients.areServed()) {
                         findings.report(

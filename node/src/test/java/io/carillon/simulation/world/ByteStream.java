@@ -101,6 +101,10 @@ final class ByteStream {
         }
     }
 
+    long transitMillis() {
+        return Math.max(0, lastArrival - world.now());
+    }
+
     boolean isCongested() {
         return lastArrival > world.now() + 10;
     }

@@ -112,6 +112,11 @@ public final class SimSocket {
         return up.isCongested() || down.isCongested();
     }
 
+    /** How long the data in flight still needs. */
+    public long transitMillis() {
+        return Math.max(up.transitMillis(), down.transitMillis());
+    }
+
     public boolean isOpenAtServer() {
         return channel != null && channel.isOpen();
     }

@@ -85,6 +85,16 @@ public final class Clients {
         return all.stream().allMatch(Client::isServed);
     }
 
+    /** What slow links and slow clients have begun stays slow after the faults have ended. */
+    public long lagMillis() {
+        return all.stream()
+                .filter(Client::isConnected)
+                .map(Client::connection)
+                .mapToLong(each -> each.socket.transitMillis() + each.inbound.busyMillis())
+                .max()
+                .orElse(0);
+    }
+
     public List<String> waiting() {
         return all.stream().filter(each -> !each.isServed()).limit(3).map(Client::state).toList();
     }

@@ -133,6 +133,10 @@ final class Inbound {
         run.world.in(doneAt - run.now(), () -> acknowledge(publish));
     }
 
+    long busyMillis() {
+        return Math.max(0, busyUntil - run.now());
+    }
+
     private void noteDraining() {
         messagesInSlot = run.now() / SLOT_MILLIS == slot ? messagesInSlot + 1 : 1;
         slot = run.now() / SLOT_MILLIS;
@@ -204,7 +208,11 @@ final class Inbound {
                 new Delivery(
                         message, publish.qos(), replayed || corrects, connection.number, run.now());
         delivery.corrects = corrects;
-        delivery.hidesDup = options.isPersistent() && !connection.sessionPresent;
+        // MQTT 3.1 has no Session Present to show that the first connection's session is new.
+        delivery.hidesDup =
+                options.isPersistent()
+                        && (!connection.sessionPresent
+                                || connection.equals(client.session().connections.getFirst()));
         delivery.rejected = rejects(publish);
         delivery.prompt = !publish.dup() && !connection.isImpaired();
         delivery.busyMillis = run.now() - busySince;

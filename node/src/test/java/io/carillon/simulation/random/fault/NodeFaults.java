@@ -116,11 +116,21 @@ final class NodeFaults {
 
     boolean pause(SimNode node, long millis) {
         return outages.begin(
-                millis < 2_500 ? Impact.delay(node) : Impact.failure(node),
+                impactOfPause(node, millis),
                 node + " is paused",
                 millis,
                 () -> node.pause(millis),
                 () -> {});
+    }
+
+    /** Peers drop a link that is silent for 2.1 s, counted from its last heartbeat. */
+    private Impact impactOfPause(SimNode node, long millis) {
+        if (millis >= 2_500) {
+            return Impact.failure(node);
+        }
+        return millis >= 1_700 && run.plan.nodes() > 1
+                ? Impact.brokenLinks(node)
+                : Impact.delay(node);
     }
 
     boolean stepClock(SimNode node) {

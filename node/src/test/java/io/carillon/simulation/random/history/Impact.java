@@ -34,6 +34,10 @@ public record Impact(Kind kind, List<SimNode> nodes) {
         return new Impact(Kind.BROKEN_LINK, List.of(node, peer));
     }
 
+    public static Impact brokenLinks(SimNode node) {
+        return new Impact(Kind.BROKEN_LINK, List.of(node));
+    }
+
     public static Impact failure(SimNode node) {
         return new Impact(Kind.FAILURE, List.of(node));
     }

@@ -44,6 +44,10 @@ public final class Jobs implements Workload {
     private final QueueModel queue;
     private final List<Client> workers = new ArrayList<>();
     private final Inbox finished = new Inbox();
+
+    /** When each job left the queue. A failed one may return from the dead letters at any time. */
+    private final Inbox departures = new Inbox();
+
     private final JobAttempts attempts;
     private final Set<Integer> failed = new HashSet<>();
     private final Inbox offered = new Inbox();
@@ -87,7 +91,7 @@ public final class Jobs implements Workload {
                         ? new QueueModel(capacity, Long.MAX_VALUE, false, false, !sticky)
                         : QueueModel.LOSSLESS;
         if (!drops && !source.isStream()) {
-            QueueModel.limit(run, capacity, Long.MAX_VALUE, finished, filters::matches);
+            QueueModel.limit(run, capacity, Long.MAX_VALUE, departures, filters::matches);
         }
         attempts = new JobAttempts(run, workers, partitions, deliveriesMax, inflightMax);
         for (int i = run.plan.between("workers", 1, 3); i > 0; i--) {
@@ -110,6 +114,9 @@ public final class Jobs implements Workload {
         }
         if (job != null && run.active && job.number % 40 == 0) {
             failed.add(job.number);
+            Delivery attempt = new Delivery(job, QoS.AT_MOST_ONCE, false, 0, run.now());
+            attempt.finishedAt = NEVER;
+            departures.add(attempt);
             run.trace.add(worker, "fails at", job);
             return switch (run.world.upTo(worker.options.version.hasProperties() ? 4 : 2)) {
                 case 0 -> {
@@ -144,6 +151,7 @@ public final class Jobs implements Workload {
             Delivery delivery = new Delivery(job, job.qos, false, 0, run.now());
             delivery.finishedAt += worker.connection().isImpaired() ? 10_000 : 0;
             finished.add(delivery);
+            departures.add(delivery);
             attempts.answered(packet, JobAttempts.Outcome.FINISHED);
         }
         return new Puback(packet.packetId());

@@ -109,9 +109,7 @@ public final class Pipelining implements Workload {
                             .unless(
                                     !run.health
                                             .unready(connection.node)
-                                            .isCalm(
-                                                    reading.sentAt,
-                                                    reading.sentAt + Deadlines.DELIVERY_MILLIS),
+                                            .isCalm(reading.sentAt, until),
                                     Excuse.NODE_FAULT)
                             .unless(until > reading.sentAt + connectTimeout, Excuse.POSTPONED)
                             .unless(

@@ -34,6 +34,9 @@ public final class Streams implements Workload {
     private final Client follower;
     private final TreeSet<Long> gapTimes = new TreeSet<>();
 
+    /** Includes those on retained deletions, which have no number and are in no inbox. */
+    private long reportedGaps;
+
     public Streams(RunContext run, Clients clients) {
         this.run = run;
         this.clients = clients;
@@ -47,8 +50,9 @@ public final class Streams implements Workload {
         follower.options.version = MqttVersion.V5;
         follower.onMessage =
                 publish -> {
-                    if (publish.message().properties().find("stream-gap") != null) {
+                    if (publish.message().properties().find("stream-gap") instanceof String gap) {
                         gapTimes.add(run.now());
+                        reportedGaps += Long.parseLong(gap);
                     }
                 };
         if (run.plan.has(Feature.CLEAN_SESSIONS)) {
@@ -174,7 +178,6 @@ public final class Streams implements Workload {
     /** Gaps by age are upper bounds, but none exceeds what the reader can have missed. */
     private void checkGapCounts(Findings findings, Predicate<Published> matches) {
         Inbox inbox = follower.session().inbox;
-        long reported = 0;
         for (Delivery delivery : inbox.all()) {
             if (delivery.packet.message().properties().find("stream-gap") instanceof String text) {
                 long gap = Long.parseLong(text);
@@ -201,7 +204,6 @@ public final class Streams implements Workload {
                             "but missed at most",
                             unread);
                 }
-                reported += gap;
             }
         }
         long missed =
@@ -214,14 +216,14 @@ public final class Streams implements Workload {
                                                 && !inbox.has(each)
                                                 && passedAt(each, inbox) < run.now())
                         .count();
-        if (perTopicMax == 0 && reported < missed) {
+        if (perTopicMax == 0 && reportedGaps < missed) {
             findings.report(
                     Check.STREAM_GAP,
                     follower,
                     "missed",
                     missed,
                     "messages, but its gaps count",
-                    reported);
+                    reportedGaps);
         }
     }
 
