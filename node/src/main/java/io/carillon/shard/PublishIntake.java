@@ -126,16 +126,22 @@ final class PublishIntake {
                                 .onceVisible(message.publication().message(), sender)
                         : sender;
         ShardMessage.Order order = message.order();
+        SequenceCheck.Place place = SequenceCheck.Place.NEXT;
         if (order != null && receipt != null) {
-            if (sequenceCheck.take(order) == SequenceCheck.Place.BEHIND_A_GAP) {
+            place = sequenceCheck.take(order);
+            if (place == SequenceCheck.Place.BEHIND_A_GAP) {
                 receipt.done(NOT_LEADER);
                 return;
             }
             receipt = sequenceCheck.watched(order, receipt);
         }
         Publication publication = message.publication();
-        Arrival arrival = new Arrival(publication, message.purpose(), targets(message), receipt);
         boolean matching = message.purpose() instanceof Purpose.Matching;
+        Targets targets = targets(message);
+        if (matching && place == SequenceCheck.Place.TAKEN && isUnrecordedAtQos0(publication)) {
+            targets = targets.except(PublishIntake::getsAtQos0);
+        }
+        Arrival arrival = new Arrival(publication, message.purpose(), targets, receipt);
         if ((matching || message.purpose() instanceof Purpose.Appending)
                 && stalePublishFilter.isStale(publication)) {
             arrival.respond(StalePublishFilter.SUPERSEDED);
@@ -146,6 +152,18 @@ final class PublishIntake {
         } else {
             admit(arrival);
         }
+    }
+
+    /** Its delivery at QoS 0 stores no number by which a repeat could be recognized. */
+    private static boolean isUnrecordedAtQos0(Publication publication) {
+        return publication.qos() == QoS.AT_LEAST_ONCE && !publication.keepsItsNumber();
+    }
+
+    private static boolean getsAtQos0(Target target) {
+        return !target.qos().acknowledged()
+                && target.subscriber() instanceof DurableSubscriber subscriber
+                && subscriber.online()
+                && !subscriber.isProtected();
     }
 
     /** Stores the waiting messages if there is room, or responds to them if the log has closed. */

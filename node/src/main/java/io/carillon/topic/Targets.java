@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,6 +113,17 @@ public final class Targets {
     /** These without the target of a subscriber. */
     Targets without(Subscriber subscriber) {
         return remove(subscriber, 0);
+    }
+
+    /** These without the targets that match. */
+    public Targets except(Predicate<Target> unwanted) {
+        Targets rest = this;
+        for (Target[] chunk : chunks()) {
+            for (Target target : chunk) {
+                rest = unwanted.test(target) ? rest.without(target.subscriber()) : rest;
+            }
+        }
+        return rest;
     }
 
     /** These and those, with one merged target for a subscriber that is in both. */

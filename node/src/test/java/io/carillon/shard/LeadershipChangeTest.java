@@ -243,9 +243,12 @@ class LeadershipChangeTest {
     }
 
     private void subscribe(String client, FakeChannel channel, String filter) {
+        subscribe(client, channel, filter, QoS.AT_LEAST_ONCE);
+    }
+
+    private void subscribe(String client, FakeChannel channel, String filter, QoS qos) {
         Subscription subscription =
-                new Subscription(
-                        TopicFilter.of(filter), SubscriptionOptions.of(QoS.AT_LEAST_ONCE), 0);
+                new Subscription(TopicFilter.of(filter), SubscriptionOptions.of(qos), 0);
         shards.execute(
                 client,
                 channel.attachment(),
@@ -669,6 +672,20 @@ class LeadershipChangeTest {
         run();
         assertEquals(ReasonCode.SUCCESS, give("new", 1, 8, new PublishSequence(-5, 1, false)));
         assertEquals(ReasonCode.SUCCESS, give("old", 2, 7, new PublishSequence(-5, 2, false)));
+        assertEquals(2, anna.sent.stream().filter(Publish.class::isInstance).count());
+    }
+
+    @Test
+    void aSubscriberAtQos0DoesNotGetWhatAnotherNodeSendsAgain() {
+        FakeChannel anna = attach("anna");
+        subscribe("anna", anna, FILTER, QoS.AT_MOST_ONCE);
+        others.answer();
+        run();
+        assertEquals(ReasonCode.SUCCESS, give("x", 1, 8, new PublishSequence(-5, 1, false)));
+        assertEquals(ReasonCode.SUCCESS, give("x", 1, 8, new PublishSequence(-5, 1, true)));
+        assertEquals(1, anna.sent.stream().filter(Publish.class::isInstance).count());
+
+        assertEquals(ReasonCode.SUCCESS, give("y", 2, 8, new PublishSequence(-5, 2, true)));
         assertEquals(2, anna.sent.stream().filter(Publish.class::isInstance).count());
     }
 
