@@ -380,10 +380,12 @@ final class Leadership {
                 () -> attachments.reattach(request),
                 e -> {
                     commandFailed(e);
-                    request.channel()
-                            .close(
-                                    ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
-                                    ShardStopped.reasonForClient(e));
+                    String cause = ShardStopped.reasonForClient(e);
+                    if (isLost()) {
+                        request.channel().refused(ReasonCode.USE_ANOTHER_SERVER, cause);
+                    } else {
+                        request.channel().close(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, cause);
+                    }
                 });
     }
 

@@ -127,7 +127,7 @@ public final class SimDisk {
     }
 
     /** Makes the last row of a space unreadable; only a read notices. */
-    void corruptLastRow(Space space) {
+    public void corruptLastRow(Space space) {
         corruptRow(space, data.keys(space).getLast());
     }
 
