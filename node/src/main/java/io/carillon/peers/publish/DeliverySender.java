@@ -300,11 +300,24 @@ final class DeliverySender {
                                                                         && !each.isIn(
                                                                                 frame.getKey())))
                         .map(Map.Entry::getKey)
+                        .sorted()
                         .toList();
         if (!split.isEmpty()) {
-            loop.schedule(
-                    FORMER_LEADER_MILLIS,
-                    () -> split.forEach(number -> responded(number, NOT_LEADER, List.of())));
+            loop.schedule(FORMER_LEADER_MILLIS, () -> split.forEach(this::repeatRest));
+        }
+    }
+
+    /** Their receivers have refused nothing, so their streams go on. */
+    private void repeatRest(long frame) {
+        OutgoingPublish outgoing = inFlight.remove(frame);
+        if (outgoing != null) {
+            for (PendingDelivery delivery : outgoing.pending()) {
+                DeliveryStream stream = delivery.stream();
+                NodeId receiver = stream.receiver();
+                if (receiver != null && delivery.isIn(frame) && stream.contains(delivery)) {
+                    resend(delivery, receiver);
+                }
+            }
         }
     }
 
@@ -314,14 +327,18 @@ final class DeliverySender {
             if (receiver == null) {
                 return;
             }
-            if (!delivery.isCurrent()) {
-                delivery.stream().remove(delivery);
-                delivery.done(NOT_LEADER);
-                continue;
-            }
+            resend(delivery, receiver);
+        }
+    }
+
+    private void resend(PendingDelivery delivery, NodeId receiver) {
+        if (delivery.isCurrent()) {
             sentAgain.increment();
             transmit(delivery, receiver);
             flush();
+        } else {
+            delivery.stream().remove(delivery);
+            delivery.done(NOT_LEADER);
         }
     }
 

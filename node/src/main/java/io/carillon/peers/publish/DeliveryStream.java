@@ -192,11 +192,15 @@ final class DeliveryStream {
         newest = delivery;
     }
 
+    boolean contains(PendingDelivery delivery) {
+        return delivery.previous != null || delivery.equals(oldest);
+    }
+
     /** False if it was answered before. */
     boolean remove(PendingDelivery delivery) {
         PendingDelivery previous = delivery.previous;
         PendingDelivery next = delivery.next;
-        if (previous == null && !delivery.equals(oldest)) {
+        if (!contains(delivery)) {
             return false;
         }
         if (previous == null) {

@@ -230,8 +230,8 @@ final class PublishDispatcherTest {
         assertEquals(List.of(), outcomes);
 
         loop.advanceMillis(1_000);
-        loop.advanceMillis(RETRY_MILLIS);
 
+        // At once, because a paused stream would drop QoS 0 messages for a healthy node.
         Publishing again = peers.take().getFirst();
         assertEquals(Part.TRANSIENTS, part(again).shard());
         answer(again, ReasonCode.SUCCESS);
