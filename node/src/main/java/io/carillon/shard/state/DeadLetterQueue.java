@@ -51,6 +51,7 @@ public record DeadLetterQueue(
                             == 0) {
                 return false;
             }
+            shard.metrics().queueFull.increment();
         }
         // An earlier release would replay the job with the reason still in it.
         boolean bare =

@@ -349,6 +349,7 @@ final class JobTable {
                     break;
                 }
                 store.remove(job, QueueExit.REJECTED);
+                shard.metrics().queueFull.increment();
             }
             bytes += job.bytes;
             forget(job);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.config.node.WorkQueueConfig.WhenFull;
 import io.carillon.config.node.WorkQueueConfig.Workers;
+import io.carillon.metrics.Metric;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -67,6 +68,7 @@ class WorkQueuePolicyTest {
             bench.publish(1);
             bench.run(200);
         }
+        assertEquals(1 - kept, bench.nodes.machine(0).metrics().value(Metric.QUEUE_OVERFLOW));
         bench.failOver();
         assertEquals(kept, bench.status().messages());
         assertEquals(List.of(0, 1), worker.numbers());
