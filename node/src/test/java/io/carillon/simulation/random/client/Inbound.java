@@ -202,7 +202,9 @@ final class Inbound {
                 publish.retain()
                         && client.filters.stream().noneMatch(each -> each.retainAsPublished);
         boolean corrects =
-                (isContested(message) || followsRetransmission(message))
+                (isContested(message)
+                                || followsRetransmission(message)
+                                || followsOlderReplay(message))
                         && (replayed || !publish.dup() && client.session().inbox.has(message));
         Delivery delivery =
                 new Delivery(
@@ -271,6 +273,20 @@ final class Inbound {
                                                                 Math.min(
                                                                         write.acknowledgedAt,
                                                                         run.now()))));
+    }
+
+    /**
+     * A replay brought an older value while this write was delayed, so clean sessions get it again.
+     */
+    private boolean followsOlderReplay(Published message) {
+        return message.retain
+                && !options.isPersistent()
+                && client.session().inbox.has(message)
+                && client.session().inbox.all().reversed().stream()
+                        .filter(each -> each.message.topic.equals(message.topic))
+                        .findFirst()
+                        .filter(last -> last.retained && last.message.number < message.number)
+                        .isPresent();
     }
 
     private long processedAt() {
