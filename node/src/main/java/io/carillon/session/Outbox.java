@@ -447,6 +447,7 @@ public final class Outbox {
 
     /** Removes a message that {@link #peek} has returned, by its position and size. */
     public void removePeeked(long seq, int messageBytes, QueueExit exit, Effects effects) {
+        load(); // an earlier leadership may have returned it
         leave(seq, messageBytes, exit, effects);
     }
 

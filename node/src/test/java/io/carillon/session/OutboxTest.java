@@ -505,6 +505,17 @@ class OutboxTest {
         }
     }
 
+    /** A sink finishes its batch although the shard's leadership has restarted meanwhile. */
+    @Test
+    void removingWhatAnEarlierLeadershipReadKeepsTheLength() {
+        bench.offer("m0", AT_LEAST_ONCE);
+        Queued read = bench.session.outbox().peek(0, 1, 100).getFirst();
+        bench.restart(false);
+        bench.session.outbox().removePeeked(read.seq(), read.bytes(), QueueExit.DELIVERED, bench);
+        bench.offer("m1", AT_LEAST_ONCE);
+        assertEquals(1, bench.session.outbox().messages());
+    }
+
     /** Then what can't be sent at once is read again when it can. */
     @Test
     void nothingIsReadAheadWhileMemoryIsFull() {

@@ -82,7 +82,7 @@ public record DeadLetterQueue(
 
     private void move(
             Message message, QoS qos, boolean retain, DurableSubscriber to, Runnable remove) {
-        var _ = outbox(to).endSeq(); // loads it
+        var _ = outbox(queue).endSeq() + outbox(letters).endSeq(); // loads them
         shard.queues().begin(message, false, false);
         remove.run();
         shard.queues()
