@@ -306,7 +306,7 @@ final class Run {
         }
         run.trace.add("cleanup begins");
         workloads.forEach(Workload::cleanUp);
-        run.world.pass(15_000);
+        run.world.pass(Math.max(15_000, clients.lagMillis() + 1_000));
         // The faults of AGING make the run active again, which revives the timers of workloads.
         clients.all().forEach(client -> client.options.reconnects = false);
         clients.all().forEach(client -> client.goOffline(Connection.End.DISCONNECT, NEVER));
