@@ -4,10 +4,10 @@ node:
 listeners:
   tcp:
     type: mqtt
-    bind: 127.0.0.1:18550
+    bind: 127.0.0.1:19723
   tls:
     type: mqtts
-    bind: 127.0.0.1:18551
+    bind: 127.0.0.1:19724
     tls:
       certificate: server.pem
       privateKey: server.key

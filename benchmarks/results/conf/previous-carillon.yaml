@@ -4,10 +4,10 @@ node:
 listeners:
   tcp:
     type: mqtt
-    bind: 127.0.0.1:18568
+    bind: 127.0.0.1:19741
   tls:
     type: mqtts
-    bind: 127.0.0.1:18569
+    bind: 127.0.0.1:19742
     tls:
       certificate: server.pem
       privateKey: server.key
