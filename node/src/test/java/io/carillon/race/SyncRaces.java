@@ -64,7 +64,13 @@ public final class SyncRaces {
     public static final class Replicated extends TwoWriters {
         private final DiskSync disk =
                 new DiskSync(
-                        store, new SyncPolicy.Always(), committer, _ -> true, _ -> {}, _ -> {});
+                        store,
+                        new SyncPolicy.Always(),
+                        committer,
+                        _ -> true,
+                        _ -> {},
+                        new DiskSync.Observer() {},
+                        _ -> {});
         private final List<WriteGate> gates =
                 loops.stream()
                         .map(

@@ -222,12 +222,14 @@ final class HeldShards<R> {
         if (queued.get() >= QUEUED_BYTES_MAX) {
             return false;
         }
-        shared.backlog().largeWrites().add(frameBytes);
+        LargeWrites largeWrites = shared.backlog().largeWrites();
+        largeWrites.queued(frameBytes);
         long cost = (long) frameBytes + FRAME_OVERHEAD_BYTES;
         queued.addAndGet(cost);
         return loop.offerUrgent(
                 () -> {
                     queued.addAndGet(-cost);
+                    largeWrites.dequeued(frameBytes);
                     receive.run();
                 });
     }

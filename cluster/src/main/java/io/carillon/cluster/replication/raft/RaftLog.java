@@ -87,6 +87,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
         this.node = NodeRows.begin(host.store(), host.seed());
         this.self = new Voter(host.node(), node.disk());
         FrameFlusher departures = new FrameFlusher(host.transport());
+        Backlog backlog = new Backlog(settings.bounds(), new LargeWrites(host.clock()));
         DiskSync disk =
                 new DiskSync(
                         host.store(),
@@ -94,6 +95,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
                         host.committer(),
                         syncsInline,
                         departures::leave,
+                        backlog,
                         this::failed);
         this.shared =
                 new ReplicaParts.Shared(
@@ -102,7 +104,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
                         disk,
                         beats(host, settings.timing().heartbeatMillis()),
                         departures,
-                        new Backlog(settings.bounds(), new LargeWrites(host.clock())),
+                        backlog,
                         new Bandwidth(host.clock(), settings.retention().fillBytesPerSecond()),
                         new StateDigests(
                                 host.store(),

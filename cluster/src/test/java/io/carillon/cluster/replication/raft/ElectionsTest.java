@@ -1,5 +1,6 @@
 package io.carillon.cluster.replication.raft;
 
+import java.util.Collections;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -11,6 +12,8 @@ import org.junit.jupiter.api.Test;
 
 /** Elections under overload, in simulated time. */
 class ElectionsTest {
+    private static final String MEGABYTE = "x".repeat(1 << 20);
+
     private final TestGroup group = new TestGroup(3, TestGroup.settings());
     private final ManualLoop links = new ManualLoop("links", group.clock);
 
@@ -220,6 +223,50 @@ class ElectionsTest {
         group.nodes.forEach(node -> node.log.unreachable(leader.id));
         group.pass(700);
         assertEquals(2, leaderships());
+    }
+
+    @Test
+    void aSteadyLoadOfLargeEntriesDoesNotDelayTheFailoverFromAHungDisk() {
+        TestGroup.Node leader = leaderUnderLargeLoad();
+        leader.diskHangs = true;
+        appendMegabytes(leader, 8);
+        passWithKeepAlive(2_800);
+        assertEquals(2, leaderships());
+    }
+
+    @Test
+    void aSteadyLoadOfLargeEntriesDoesNotDelayTheFailoverFromASilentNode() {
+        group.silent.add(leaderUnderLargeLoad().number);
+        passWithKeepAlive(2_000);
+        assertEquals(2, leaderships());
+    }
+
+    @Test
+    void aBurstOfLargeEntriesMayKeepAllDisksBusy() {
+        TestGroup.Node leader = settledLeader();
+        group.nodes.forEach(node -> node.log.keepAliveFrom(links));
+        group.nodes.forEach(node -> node.diskHangs = true);
+        leader.append(Collections.nCopies(8, MEGABYTE).toArray(String[]::new));
+        passWithKeepAlive(3_500);
+        group.nodes.forEach(node -> node.diskHangs = false);
+        passWithKeepAlive(3_000);
+        assertEquals(8, leader.committed);
+        assertEquals(1, leaderships());
+    }
+
+    private TestGroup.Node leaderUnderLargeLoad() {
+        TestGroup.Node leader = settledLeader();
+        group.nodes.forEach(node -> node.log.keepAliveFrom(links));
+        appendMegabytes(leader, 60);
+        assertEquals(60, leader.committed);
+        return leader;
+    }
+
+    private void appendMegabytes(TestGroup.Node leader, int count) {
+        for (int i = 0; i < count; i++) {
+            leader.append(MEGABYTE);
+            passWithKeepAlive(150);
+        }
     }
 
     @Test

@@ -5,7 +5,8 @@ import java.time.InstantSource;
 /**
  * Estimates how long this node's loops and disk may be busy with the large entries that it has
  * recently appended or received. Such a delay is no failure: another leader would have the same
- * work. Any thread.
+ * work. Entries add up only until the node has caught up with them, so that a steady load does not
+ * slow a failover. Any thread.
  */
 public final class LargeWrites {
     public static final int BYTES_MIN = 256 << 10;
@@ -19,30 +20,77 @@ public final class LargeWrites {
     /** Long enough for the timeouts that the allowance extends. */
     private static final long LINGER_MILLIS = 2_000;
 
+    private record Allowance(long sinceMillis, long millis) {
+        static final Allowance NONE = new Allowance(0, 0);
+
+        long left(long now) {
+            return Math.max(0, millis - (now - sinceMillis));
+        }
+
+        long at(long now) {
+            return now - sinceMillis < millis + LINGER_MILLIS ? millis : 0;
+        }
+    }
+
     private final InstantSource clock;
-    private long addedMillis;
-    private long allowanceMillis;
+    private Allowance largest = Allowance.NONE;
+    private Allowance sum = Allowance.NONE;
+    private int queuedFrames;
+    private boolean syncCoversAll;
 
     public LargeWrites(InstantSource clock) {
         this.clock = clock;
     }
 
-    /** Counts a record or frame if it is large. */
-    public void add(long bytes) {
+    /** Counts a record if it is large. */
+    public void appended(long bytes) {
         if (bytes >= BYTES_MIN) {
-            extend(bytes / BYTES_PER_MILLI);
+            add(bytes, 0);
         }
     }
 
-    private synchronized void extend(long millis) {
-        long now = clock.millis();
-        long left = Math.max(0, allowanceMillis - (now - addedMillis));
-        allowanceMillis = Math.max(Math.max(left, millis), Math.min(left + millis, SUM_MILLIS_MAX));
-        addedMillis = now;
+    /** Counts a frame that waits for its loop, if it is large. */
+    public void queued(long bytes) {
+        if (bytes >= BYTES_MIN) {
+            add(bytes, 1);
+        }
     }
 
-    /** How much longer than usual a loop or the disk may take; 0 without large entries. */
+    public void dequeued(long bytes) {
+        if (bytes >= BYTES_MIN) {
+            synchronized (this) {
+                queuedFrames--;
+            }
+        }
+    }
+
+    private synchronized void add(long bytes, int frames) {
+        long now = clock.millis();
+        long millis = bytes / BYTES_PER_MILLI;
+        largest = new Allowance(now, Math.max(largest.left(now), millis));
+        sum = new Allowance(now, Math.min(sum.left(now) + millis, SUM_MILLIS_MAX));
+        queuedFrames += frames;
+        syncCoversAll = false;
+    }
+
+    public synchronized void beforeSync(long uncommittedBytes) {
+        syncCoversAll = queuedFrames == 0 && uncommittedBytes < BYTES_MIN;
+    }
+
+    public synchronized void afterSync() {
+        if (syncCoversAll) {
+            sum = Allowance.NONE;
+        }
+    }
+
+    /** How much longer than usual a loop or a link may take; 0 without large entries. */
     public synchronized long allowanceMillis() {
-        return clock.millis() - addedMillis < allowanceMillis + LINGER_MILLIS ? allowanceMillis : 0;
+        long now = clock.millis();
+        return Math.max(largest.at(now), sum.at(now));
+    }
+
+    /** The allowance for the largest entry alone. */
+    public synchronized long largestMillis() {
+        return largest.at(clock.millis());
     }
 }

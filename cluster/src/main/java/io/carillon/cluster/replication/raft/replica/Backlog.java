@@ -2,11 +2,12 @@ package io.carillon.cluster.replication.raft.replica;
 
 import io.carillon.cluster.replication.raft.adapter.LargeWrites;
 import io.carillon.cluster.replication.raft.group.RaftSettings;
+import io.carillon.cluster.replication.raft.store.DiskSync;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts what the leaders of a node have appended and not committed. Any thread. */
-public final class Backlog {
+public final class Backlog implements DiskSync.Observer {
     private final RaftSettings.Bounds bounds;
     private final LargeWrites largeWrites;
     private final AtomicLong bytes = new AtomicLong();
@@ -19,8 +20,18 @@ public final class Backlog {
     }
 
     void appended(long more) {
-        largeWrites.add(more);
+        largeWrites.appended(more);
         bytes.addAndGet(more);
+    }
+
+    @Override
+    public void beforeSync() {
+        largeWrites.beforeSync(bytes.get());
+    }
+
+    @Override
+    public void afterSync() {
+        largeWrites.afterSync();
     }
 
     public LargeWrites largeWrites() {

@@ -37,6 +37,8 @@ final class ReplicaMaintenance {
     private long compareAtMillis;
     private long comparisons;
     private long trimAtMillis;
+    private long lastWaitingMillis;
+    private long diskAllowanceMillis;
 
     /** The commit index at which a leader with a corrupt store waits, and since when; else -1. */
     private long stalledIndex = -1;
@@ -96,9 +98,13 @@ final class ReplicaMaintenance {
     /** The others have quicker disks, maybe; this one answers late, and may be gone altogether. */
     private void giveAwayIfDiskIsSlow() {
         long waiting = gate.waitingMillis();
+        if (waiting <= lastWaitingMillis || lastWaitingMillis == 0) {
+            diskAllowanceMillis = largeWrites.allowanceMillis(); // what piles up later is no excuse
+        }
+        lastWaitingMillis = waiting;
         if (waiting
                         >= settings.timing().slowDiskMillis() * node.backoffFactor()
-                                + largeWrites.allowanceMillis()
+                                + Math.max(diskAllowanceMillis, largeWrites.largestMillis())
                 && node.leads()
                 && !isAlone) {
             LOG.warn(

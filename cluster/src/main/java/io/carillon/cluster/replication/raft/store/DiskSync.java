@@ -23,7 +23,15 @@ import org.jspecify.annotations.Nullable;
  * disk the next lot gathers.
  */
 public final class DiskSync {
+    /** Told of the syncs that groups wait for, on the syncing thread. */
+    public interface Observer {
+        default void beforeSync() {}
+
+        default void afterSync() {}
+    }
+
     private final TimedSync disk;
+    private final Observer observer;
     private final SyncPacer pacer = new SyncPacer();
     private final SyncPolicy policy;
     private final Loop committer;
@@ -46,7 +54,9 @@ public final class DiskSync {
             Loop committer,
             Predicate<TimedSync> syncsInline,
             Consumer<Loop> beforeWaiting,
+            Observer observer,
             Consumer<String> failed) {
+        this.observer = observer;
         this.disk = new TimedSync(store, failed);
         this.policy = policy;
         this.committer = committer;
@@ -163,9 +173,14 @@ public final class DiskSync {
             // First, so that what is written while the disk is busy asks again.
             requested.set(false);
             deliveries = deliveries();
-            if (deliveries.isEmpty() || !disk.sync()) {
+            if (deliveries.isEmpty()) {
                 return;
             }
+            observer.beforeSync();
+            if (!disk.sync()) {
+                return;
+            }
+            observer.afterSync();
         } finally {
             syncing.unlock();
         }
