@@ -10,6 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.eclipse.paho.client.mqttv3.IMqttActionListener;
 import org.eclipse.paho.client.mqttv3.IMqttDeliveryToken;
 import org.eclipse.paho.client.mqttv3.IMqttToken;
@@ -38,6 +39,7 @@ final class PahoConnection implements Connection, MqttCallback {
     private final ExecutorService outbox =
             Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory());
     private final Semaphore completions = new Semaphore(0);
+    private final AtomicInteger losses = new AtomicInteger();
 
     private interface Call {
         void start(IMqttActionListener completion) throws MqttException;
@@ -88,6 +90,7 @@ final class PahoConnection implements Connection, MqttCallback {
 
     @Override
     public void connectionLost(Throwable cause) {
+        losses.incrementAndGet();
         if (listener.disconnected(cause)) {
             CompletableFuture.delayedExecutor(RECONNECT_DELAY.toMillis(), TimeUnit.MILLISECONDS)
                     .execute(this::connect);
@@ -96,12 +99,17 @@ final class PahoConnection implements Connection, MqttCallback {
 
     @Override
     public void messageArrived(String topic, MqttMessage message) {
+        int connection = losses.get();
         listener.received(
                 Message.decode(topic, message.getPayload(), message.getQos(), message.isRetained()),
-                () -> acknowledge(message));
+                () -> acknowledge(message, connection));
     }
 
-    private void acknowledge(MqttMessage message) {
+    /** Paho would queue a late PUBACK ahead of its next CONNECT, and then send neither. */
+    private void acknowledge(MqttMessage message, int connection) {
+        if (connection != losses.get() || !client.isConnected()) {
+            return;
+        }
         try {
             client.messageArrivedComplete(message.getId(), message.getQos());
         } catch (MqttException e) {
