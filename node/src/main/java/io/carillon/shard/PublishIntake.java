@@ -1,5 +1,6 @@
 package io.carillon.shard;
 
+import java.util.function.UnaryOperator;
 import static io.carillon.session.PublishOutcome.NoSubscribers.NO_SUBSCRIBERS;
 import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
@@ -137,11 +138,14 @@ final class PublishIntake {
         }
         Publication publication = message.publication();
         boolean matching = message.purpose() instanceof Purpose.Matching;
-        Targets targets = targets(message);
-        if (matching && place == SequenceCheck.Place.TAKEN && isUnrecordedAtQos0(publication)) {
-            targets = targets.except(PublishIntake::getsAtQos0);
-        }
-        Arrival arrival = new Arrival(publication, message.purpose(), targets, receipt);
+        UnaryOperator<Targets> narrowing =
+                matching && place == SequenceCheck.Place.TAKEN && isUnrecordedAtQos0(publication)
+                        ? targets -> targets.except(PublishIntake::getsAtQos0)
+                        : UnaryOperator.identity();
+        Arrival arrival =
+                new Arrival(
+                        publication, message.purpose(), narrowing.apply(targets(message)), receipt);
+        arrival.narrowing = narrowing;
         if ((matching || message.purpose() instanceof Purpose.Appending)
                 && stalePublishFilter.isStale(publication)) {
             arrival.respond(StalePublishFilter.SUPERSEDED);
@@ -323,7 +327,8 @@ final class PublishIntake {
         Publication publication = arrival.publication;
 
         switch (arrival.purpose) {
-            case Purpose.Matching _ -> queues.enqueue(publication, arrival.targets, receipt);
+            case Purpose.Matching _ ->
+                    queues.enqueue(publication, arrival.targets, arrival.narrowing, receipt);
             case Purpose.Retaining _ -> retained.retain(publication, receipt);
             case Purpose.Appending(PartitionId partition) ->
                     streams.append(partition, publication, receipt);
@@ -398,6 +403,7 @@ final class PublishIntake {
         final Destination destination;
         final Targets targets;
         final @Nullable Receipt receipt;
+        UnaryOperator<Targets> narrowing = UnaryOperator.identity();
         boolean isNew;
         boolean overflowed;
         boolean rejected;

@@ -689,6 +689,24 @@ class LeadershipChangeTest {
         assertEquals(2, anna.sent.stream().filter(Publish.class::isInstance).count());
     }
 
+    @Test
+    void aSubscriberAtQos0GetsNoRepeatBesideAnEvictedSession() {
+        offlineMax = 0;
+        FakeChannel anna = attach("anna");
+        subscribe("anna", anna, FILTER, QoS.AT_MOST_ONCE);
+        assertEquals(ReasonCode.SUCCESS, give("x", 1, 8, new PublishSequence(-5, 1, false)));
+
+        FakeChannel bert = attach("bert");
+        subscribe("bert", bert, FILTER);
+        shards.execute("bert", bert.attachment(), new Detach(false, -1));
+        run();
+        clock.advanceMillis(2_000);
+        run();
+        assertEquals(1, metrics.sessionsEvicted.get());
+        assertEquals(ReasonCode.SUCCESS, give("x", 1, 8, new PublishSequence(-5, 1, true)));
+        assertEquals(1, anna.sent.stream().filter(Publish.class::isInstance).count());
+    }
+
     private @Nullable ReasonCode give(String text, long number, long attachment) {
         return give(text, number, attachment, null);
     }

@@ -1,5 +1,6 @@
 package io.carillon.shard.queue;
 
+import java.util.function.UnaryOperator;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 import static io.carillon.shard.queue.PendingCommits.done;
 
@@ -57,6 +58,17 @@ public final class QueueWriter {
 
     /** Queues the publication for those targets and tells the receipt once that is durable. */
     public void enqueue(Publication publication, Targets targets, @Nullable Receipt receipt) {
+        enqueue(publication, targets, UnaryOperator.identity(), receipt);
+    }
+
+    /**
+     * @param narrowing what the caller did to its match, since loading sessions needs a new one
+     */
+    public void enqueue(
+            Publication publication,
+            Targets targets,
+            UnaryOperator<Targets> narrowing,
+            @Nullable Receipt receipt) {
         if (!hasRoom()) {
             refuse(publication, targets, receipt);
             return;
@@ -78,7 +90,11 @@ public final class QueueWriter {
         } else if (evicted.areAmong(targets)) {
             Set<String> broadcast = evicted.loadSubscribers(publication);
             Match loaded = shard.trie().matchLoaded(publication.message().topic());
-            write(publication, loaded.targets(shard.deliveryLoop()), broadcast, receipt);
+            write(
+                    publication,
+                    narrowing.apply(loaded.targets(shard.deliveryLoop())),
+                    broadcast,
+                    receipt);
         } else {
             write(publication, targets, Set.of(), receipt);
         }
