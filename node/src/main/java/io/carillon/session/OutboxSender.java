@@ -149,11 +149,11 @@ public final class OutboxSender {
     public void queuedStatus(
             @Nullable String willOf, boolean retained, Topic topic, long seq, boolean congested) {
         boolean mayWait = congested || queue.messages() > leastWindow() || !hasWindow();
-        if (willOf != null || (mayWait && store.hasRoomForStatuses())) {
-            statuses = Objects.requireNonNullElseGet(statuses, UnsentStatuses::new);
-            int before = statuses.size();
+        if (willOf != null || (mayWait && !store.statusMemory().isFull())) {
+            if (statuses == null) {
+                statuses = new UnsentStatuses(store.statusMemory());
+            }
             statuses.add(willOf, retained, topic, seq);
-            store.countStatuses(statuses.size() - before);
         }
     }
 
@@ -170,11 +170,9 @@ public final class OutboxSender {
         if (held != null || paused || holdsQos0()) {
             return !tracked.hasFollowersBefore(ready.nextSeq());
         }
-        int before = tracked.size();
         if (tracked.release(ready.nextSeq(), it -> sendUnlessExpired(it, nowMillis, effects))) {
             statuses = null;
         }
-        store.countStatuses(tracked.size() - before);
         return true;
     }
 
@@ -198,7 +196,7 @@ public final class OutboxSender {
     /** The connection has ended. */
     void forgetStatuses() {
         if (statuses != null) {
-            store.countStatuses(-statuses.size());
+            statuses.discard();
             statuses = null;
         }
     }

@@ -47,10 +47,8 @@ public interface QueueStore {
     /** True if they take more than they may, until {@link Outbox#forgetReadAhead} of them. */
     boolean isMemoryFull();
 
-    /** The {@link UnsentStatuses} of all sessions have so many entries more, or fewer. */
-    void countStatuses(int more);
-
-    boolean hasRoomForStatuses();
+    /** For the {@link UnsentStatuses} of all sessions. */
+    UnsentStatuses.Memory statusMemory();
 
     /**
      * The end of a queue.

@@ -24,6 +24,14 @@ public final class UnsentStatuses {
 
     private static final long BYTES_MAX = 4 << 20;
 
+    /** A budget that many subscribers share. It is told of each held message. */
+    public interface Memory extends QueueAccount {
+        boolean isFull();
+
+        /** So many more statuses are tracked, or fewer. */
+        default void tracked(int more) {}
+    }
+
     /** One client's messages on a topic, or without a client, all retained ones. */
     private record Flow(@Nullable String clientId, Topic topic) {}
 
@@ -31,19 +39,21 @@ public final class UnsentStatuses {
 
     private final Queue<Unsent> inOrder = new ArrayDeque<>();
     private final Map<Flow, Unsent> latest = new HashMap<>();
+    private final Memory memory;
     private long bytes;
+
+    public UnsentStatuses(Memory memory) {
+        this.memory = memory;
+    }
 
     /** Beyond half of the memory, further statuses are not tracked. */
     public void add(@Nullable String willOf, boolean retained, Topic topic, long position) {
         if (inOrder.size() < BYTES_MAX / 2 / OVERHEAD_BYTES) {
             Unsent status = new Unsent(position, new ArrayList<>(1), new ArrayList<>(0));
             inOrder.add(status);
+            memory.tracked(1);
             block(status, willOf, retained, topic);
         }
-    }
-
-    int size() {
-        return inOrder.size();
     }
 
     /** Whether a QoS 0 message has to wait. */
@@ -55,10 +65,11 @@ public final class UnsentStatuses {
     public boolean hold(@Nullable String clientId, boolean retained, Publish packet) {
         Topic topic = packet.message().topic();
         Unsent status = Objects.requireNonNull(ahead(clientId, retained, topic));
-        if (bytes >= BYTES_MAX / 2) {
+        if (bytes >= BYTES_MAX / 2 || memory.isFull()) {
             return false;
         }
         bytes += OVERHEAD_BYTES + packet.message().bytes();
+        memory.added(packet.message(), false);
         status.followers().add(packet);
         block(status, clientId, retained, topic); // later messages must not overtake this one
         return true;
@@ -98,12 +109,19 @@ public final class UnsentStatuses {
     public boolean release(long position, Consumer<Publish> send) {
         while (!inOrder.isEmpty() && inOrder.element().position() < position) {
             Unsent status = inOrder.remove();
+            memory.tracked(-1);
             status.flows().forEach(flow -> latest.remove(flow, status));
             for (Publish packet : status.followers()) {
                 bytes -= OVERHEAD_BYTES + packet.message().bytes();
+                memory.removed(packet.message(), false);
                 send.accept(packet);
             }
         }
         return inOrder.isEmpty();
+    }
+
+    /** The connection has ended. */
+    public void discard() {
+        release(Long.MAX_VALUE, _ -> {});
     }
 }

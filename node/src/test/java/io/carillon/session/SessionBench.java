@@ -246,11 +246,8 @@ final class SessionBench implements QueueStore, Effects {
     }
 
     @Override
-    public void countStatuses(int more) {}
-
-    @Override
-    public boolean hasRoomForStatuses() {
-        return true;
+    public UnsentStatuses.Memory statusMemory() {
+        return () -> false;
     }
 
     @Override

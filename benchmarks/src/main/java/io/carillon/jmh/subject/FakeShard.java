@@ -9,6 +9,7 @@ import io.carillon.session.DropListener;
 import io.carillon.session.Effects;
 import io.carillon.session.QueueExit;
 import io.carillon.session.QueueStore;
+import io.carillon.session.UnsentStatuses;
 import io.carillon.session.WithheldMessages;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -101,11 +102,8 @@ final class FakeShard implements Effects, QueueStore {
     }
 
     @Override
-    public void countStatuses(int more) {}
-
-    @Override
-    public boolean hasRoomForStatuses() {
-        return true;
+    public UnsentStatuses.Memory statusMemory() {
+        return () -> false;
     }
 
     @Override

@@ -29,7 +29,6 @@ import io.carillon.shard.replay.StreamReaders;
 import io.carillon.topic.Target;
 import io.carillon.topic.TopicScope;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -237,7 +236,9 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                         target.identifiers(),
                         GroupMembership.share(publication, target.sharedFilter()));
         if (drop == null && qos.acknowledged() && session.waiting() > 0 && publication.isStatus()) {
-            statuses = Objects.requireNonNullElseGet(statuses, UnsentStatuses::new);
+            if (statuses == null) {
+                statuses = new UnsentStatuses(connection.deliveryLoop().memory().queues());
+            }
             statuses.add(
                     publication.willOf(),
                     publication.retain(),
@@ -588,6 +589,9 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     void ended() {
         online = false;
         groups.stop();
+        if (statuses != null) {
+            statuses.discard();
+        }
         if (readers != null) {
             readers.close();
         }

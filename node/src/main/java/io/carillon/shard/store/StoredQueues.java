@@ -83,7 +83,7 @@ public final class StoredQueues implements QueueStore {
     /** Messages in memory, as their clients are soon to get them. */
     private long readAheadBytes;
 
-    private long statuses;
+    private final StatusMemory statusMemory;
 
     private final LongSupplier readAheadBytesMax;
 
@@ -95,6 +95,7 @@ public final class StoredQueues implements QueueStore {
             QueueCounters counters) {
         this.counters = counters;
         this.readAheadBytesMax = memoryBytesMax;
+        this.statusMemory = new StatusMemory(memoryBytesMax);
         this.store = store;
         this.journal = journal;
         this.blocks = new Blocks(shard, store, memoryBytesMax.getAsLong());
@@ -341,13 +342,8 @@ public final class StoredQueues implements QueueStore {
     }
 
     @Override
-    public void countStatuses(int more) {
-        statuses += more;
-    }
-
-    @Override
-    public boolean hasRoomForStatuses() {
-        return statuses * UnsentStatuses.OVERHEAD_BYTES < readAheadBytesMax.getAsLong();
+    public UnsentStatuses.Memory statusMemory() {
+        return statusMemory;
     }
 
     @Override
