@@ -18,7 +18,9 @@ import java.util.function.Predicate;
 
 /** A sink whose target has outages. */
 public final class Sink implements Workload {
-    /** A write whose response was lost stays queued until the sink has reconnected. */
+    /**
+     * A write whose response was lost, or not stored, stays queued until the sink has reconnected.
+     */
     private static final long CONFIRM_MILLIS = 2_000;
 
     private final RunContext run;
@@ -81,7 +83,9 @@ public final class Sink implements Workload {
                 CONFIRM_MILLIS,
                 () -> {
                     delivery.finishedAt = run.now();
-                    if (sinks.statuses("archive").anyMatch(each -> each.failingQueues() > 0)) {
+                    if (!run.timeline.isCalm(run.now() - CONFIRM_MILLIS, run.now())
+                            || sinks.statuses("archive")
+                                    .anyMatch(each -> each.failingQueues() > 0)) {
                         confirmLater(delivery);
                     }
                 });
