@@ -16,6 +16,8 @@ import java.util.function.IntSupplier;
  * the connection, as a session that ends with it promises nothing beyond. On the cluster loop.
  */
 public final class MissedMessages {
+    private static final long EVER = Long.MIN_VALUE / 2;
+
     private final BooleanSupplier isHeld;
     private final BiPredicate<NodeId, Incarnation> isInView;
     private final IntSupplier clusterSize;
@@ -23,6 +25,9 @@ public final class MissedMessages {
 
     /** The starts that have met this one. */
     private final Map<NodeId, Incarnation> met = new HashMap<>();
+
+    /** The starts that have granted this node's lease. Only they report that they left it out. */
+    private final Map<NodeId, Incarnation> grantors = new HashMap<>();
 
     /** Nodes that started since the lease ended. They do not know who was given up. */
     private final Set<NodeId> restarted = new HashSet<>();
@@ -72,9 +77,17 @@ public final class MissedMessages {
         excluded |= !isHeld.getAsBoolean();
     }
 
-    /** Forgets the exclusions that the lease has outlasted, so that no later fault counts them. */
+    /** Notes who grants the lease, and forgets the exclusions that it has outlasted. */
     public void held(BiPredicate<NodeId, Long> isRenewedSince) {
         reports.entrySet().removeIf(each -> isRenewedSince.test(each.getKey(), each.getValue()));
+        met.forEach(
+                (node, start) -> {
+                    if (!start.equals(grantors.get(node))
+                            && isInView.test(node, start)
+                            && isRenewedSince.test(node, EVER)) {
+                        grantors.put(node, start);
+                    }
+                });
     }
 
     /** The lease is about to be held again: whoever subscribes from now on misses nothing. */
@@ -96,6 +109,7 @@ public final class MissedMessages {
                                 node ->
                                         !restarted.contains(node)
                                                 && !returned.contains(node)
+                                                && met.get(node).equals(grantors.get(node))
                                                 && isInView.test(node, met.get(node)))
                         .count();
         int size = clusterSize.getAsInt();

@@ -28,6 +28,11 @@ class MissedMessagesTest {
         missed.met(NODE, new Incarnation(new DiskId(0, 7), boot, boot * 1_000L));
     }
 
+    private void grants(String witness) {
+        missed.met(new NodeId(witness), new Incarnation(new DiskId(0, witness.hashCode()), 1, 1));
+        missed.held((_, _) -> true);
+    }
+
     private void resume() {
         missed.resumed();
         held = true;
@@ -48,7 +53,7 @@ class MissedMessagesTest {
 
     @Test
     void aRestartCountsOnlyIfAQuorumMayHaveForgotten() {
-        missed.met(new NodeId("witness"), new Incarnation(new DiskId(0, 8), 1, 1));
+        grants("witness");
         held = false;
         meets(1);
         meets(2);
@@ -64,8 +69,9 @@ class MissedMessagesTest {
 
     @Test
     void anAbsentNodeCountsOnlyIfAnotherGaveItAQuorum() {
-        missed.met(new NodeId("witness"), new Incarnation(new DiskId(0, 8), 1, 1));
+        grants("witness");
         meets(1);
+        missed.held((_, _) -> true);
         held = false;
         missed.excluded(new NodeId("witness"), 10);
         resume();
@@ -85,7 +91,7 @@ class MissedMessagesTest {
 
     @Test
     void aNodeThatWasCutOffItselfCountsOnlyIfAnotherGaveItAQuorum() {
-        missed.met(new NodeId("witness"), new Incarnation(new DiskId(0, 8), 1, 1));
+        grants("witness");
         meets(1);
         held = false;
         meets(1);
@@ -109,6 +115,18 @@ class MissedMessagesTest {
         assertEquals(1, ended);
     }
 
+    @Test
+    void aNodeThatHasNeverGrantedTheLeaseIsNoWitness() {
+        NodeId joining = new NodeId("new");
+        missed.met(joining, new Incarnation(new DiskId(0, 9), 1, 1));
+        meets(1);
+        missed.held((node, _) -> !node.equals(joining));
+        held = false;
+        meets(1);
+        resume();
+        assertEquals(1, ended);
+    }
+
     /** That one was cut off itself, and answered nobody. */
     @Test
     void whoHoldsTheLeaseHasMissedNothing() {
@@ -122,7 +140,7 @@ class MissedMessagesTest {
     @ParameterizedTest
     @CsvSource({"9, 1", "11, 0"})
     void anExclusionCountsUntilTheLeaseIsRenewed(long renewedAt, int expected) {
-        missed.met(new NodeId("witness"), new Incarnation(new DiskId(0, 8), 1, 1));
+        grants("witness");
         meets(1);
         missed.excluded(new NodeId("witness"), 10);
         missed.held((_, since) -> renewedAt > since);
@@ -137,7 +155,7 @@ class MissedMessagesTest {
     void twoOfFiveNodesAreNoQuorum(int witnesses, int expected) {
         size = 5;
         for (int i = 0; i < witnesses; i++) {
-            missed.met(new NodeId("witness" + i), new Incarnation(new DiskId(1, i), 1, 1));
+            grants("witness" + i);
         }
         meets(1);
         held = false;
