@@ -5,7 +5,7 @@ import static io.carillon.simulation.random.history.Timeline.NEVER;
 import io.carillon.simulation.random.history.Inbox;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RunContext;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -42,12 +42,14 @@ public record QueueModel(
                         false,
                         false,
                         false);
-        Map<Published, Boolean> known = new IdentityHashMap<>();
+        // A later delivery can show that a message was still queued.
+        record Question(int message, int deliveries) {}
+        Map<Question, Boolean> known = new HashMap<>();
         run.limitedQueues.add(
                 message ->
                         enters.test(message)
                                 && known.computeIfAbsent(
-                                        message,
+                                        new Question(message.number, inbox.all().size()),
                                         _ ->
                                                 nearlyFull.mayHaveBeenFull(
                                                         run, message, inbox, enters)));
