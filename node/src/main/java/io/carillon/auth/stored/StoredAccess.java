@@ -27,6 +27,7 @@ public final class StoredAccess implements AccountCheck {
     private static final int HEAP_BYTES_PER_RECENT_ACCOUNT = 64 << 10;
 
     private final MetadataStore store;
+    private final CompletableFuture<Void> caughtUp;
     private final InstantSource clock;
     private final AccessPolicy policy = new AccessPolicy();
     private final AccountCache accounts;
@@ -47,6 +48,7 @@ public final class StoredAccess implements AccountCheck {
             boolean weakCache) {
         this.review = new CoalescedTask(background, this::reviewConnections);
         this.store = store;
+        this.caughtUp = store.caughtUp();
         this.clock = clock;
         int recentMax = Math.clamp(heapBytes / HEAP_BYTES_PER_RECENT_ACCOUNT, 1_024, 65_536);
         accounts = new AccountCache(store, background, recentMax, weakCache, this::userChanged);
@@ -129,7 +131,9 @@ public final class StoredAccess implements AccountCheck {
 
     /** Whether this node knows every change that was acknowledged more than 5 s ago. */
     public boolean isCurrent() {
-        return !store.features().allows(Capability.METADATA_STORE) || store.isCurrent();
+        // Until it has caught up, a new node does not know the feature level either.
+        return store.isCurrent()
+                || (!store.features().allows(Capability.METADATA_STORE) && caughtUp.isDone());
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.carillon.auth.stored;
 
+import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.MetadataStore;
+import java.lang.reflect.Proxy;
 import static io.carillon.mqtt.packet.ReasonCode.BAD_USER_NAME_OR_PASSWORD;
 import static io.carillon.mqtt.packet.ReasonCode.NOT_AUTHORIZED;
 import static io.carillon.mqtt.packet.ReasonCode.SERVER_UNAVAILABLE;
@@ -82,6 +85,31 @@ final class StoredAccessTest {
         put(AccessTables.ACCESS, AccessTables.HAS_USERS, AccessTables.marker());
         put(AccessTables.ACCESS, AccessTables.DECOY, ann.encode());
         put(AccessTables.USERS, "ann", ann.encode());
+    }
+
+    @Test
+    void aNewNodeRejectsLoginsUntilItKnowsTheFeatureLevel() {
+        MetadataStore joining =
+                (MetadataStore)
+                        Proxy.newProxyInstance(
+                                MetadataStore.class.getClassLoader(),
+                                new Class<?>[] {MetadataStore.class},
+                                (_, method, arguments) ->
+                                        switch (method.getName()) {
+                                            case "features" ->
+                                                    new FeatureLevel(FeatureLevel.INITIAL);
+                                            case "caughtUp" -> new CompletableFuture<Void>();
+                                            case "isCurrent" -> false;
+                                            default ->
+                                                    method.invoke(
+                                                            new InMemoryMetadataStore(), arguments);
+                                        });
+        StoredAccess access = new StoredAccess(joining, Instant::now, Runnable::run, 1 << 30, true);
+        access.failFastWhile(() -> List.of("joining"));
+
+        assertEquals(
+                "joining",
+                new GlobalPasswords(access, null).lookup("ann").exceptionNow().getMessage());
     }
 
     private void put(MetadataTable table, String key, byte[] value) {
