@@ -110,18 +110,36 @@ public final class Verdicts {
                 && !rejections.containsAllAfter(sequence, newest, destination.name());
     }
 
-    /** The client has resent or forgotten it. What a session has numbered is in order anyway. */
+    /** The client has resent or forgotten it. */
     private boolean isSuperseded(Publication publication, Destination destination) {
         PublishSequence sequence = publication.sequence();
-        if (!clustered || (sequence != null && sequence.session() >= 0)) {
+        if (!clustered) {
             return false;
+        }
+        if (sequence != null && sequence.session() >= 0) {
+            return isOfReplacedSession(publication, sequence.session(), destination);
         }
         PublishSource connection = connection(publication, destination);
         return (connection != null && taken(connection).newest() > publication.attachment())
                 || (destination.kind() == Kind.ORDERED && fences.followsSuperseded(publication));
     }
 
-    /** Null unless the message is compared with its client's other connections. */
+    /** What one session has numbered is in order, whichever of its connections sent it. */
+    private boolean isOfReplacedSession(
+            Publication publication, long session, Destination destination) {
+        PublishSource connection =
+                destination.kind() == Kind.RETAINED ? connection(publication, destination) : null;
+        if (connection == null) {
+            return false;
+        }
+        TakenNumbers newest = taken(connection);
+        return newest.newest() > publication.attachment() && newest.missing() > session;
+    }
+
+    /**
+     * Its row holds the newest attachment, and in place of gaps that one's session if it is known.
+     * Null unless the message is compared with its client's other connections.
+     */
     private @Nullable PublishSource connection(Publication publication, Destination destination) {
         String client = publication.publisherId();
         boolean retaining = destination.kind() == Kind.RETAINED;
@@ -180,8 +198,19 @@ public final class Verdicts {
         }
         fences.passed(publication, destination);
         PublishSource connection = connection(publication, destination);
-        if (connection != null && taken(connection).newest() < publication.attachment()) {
-            rows.put(connection, new TakenNumbers(publication.attachment(), 0));
+        if (connection != null) {
+            PublishSequence sequence = publication.sequence();
+            long session =
+                    sequence == null || destination.kind() != Kind.RETAINED
+                            ? 0
+                            : Math.max(0, sequence.session());
+            TakenNumbers newest = taken(connection);
+            if (newest.newest() < publication.attachment()
+                    || (newest.newest() == publication.attachment()
+                            && newest.missing() == 0
+                            && session != 0)) {
+                rows.put(connection, new TakenNumbers(publication.attachment(), session));
+            }
         }
     }
 

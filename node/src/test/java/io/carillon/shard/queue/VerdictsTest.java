@@ -94,6 +94,27 @@ final class VerdictsTest {
         } while (choices.advance());
     }
 
+    @Test
+    void aReplacedSessionDoesNotOverwriteWhatItsSuccessorRetained() {
+        Verdicts verdicts = new Verdicts(new MapRows(), true, () -> true);
+        verdicts.stored(retainedAtQos2(8, 20), Destination.RETAINED, Verdict.STORE);
+
+        assertEquals(
+                Verdict.SUPERSEDED, verdicts.judge(retainedAtQos2(7, 10), Destination.RETAINED));
+        assertEquals(Verdict.STORE, verdicts.judge(retainedAtQos2(8, 15), Destination.RETAINED));
+        assertEquals(Verdict.STORE, verdicts.judge(retainedAtQos2(9, 30), Destination.RETAINED));
+    }
+
+    private static Publication retainedAtQos2(long session, long attachment) {
+        return new Publication(
+                message(0),
+                QoS.EXACTLY_ONCE,
+                true,
+                "p",
+                attachment,
+                new PublishSequence(session, attachment, false));
+    }
+
     private static Message message(int number) {
         return Message.of(Topic.of("t"), new byte[] {(byte) number});
     }
