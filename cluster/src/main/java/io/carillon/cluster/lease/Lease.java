@@ -79,6 +79,8 @@ public final class Lease implements HeartbeatPayload, Executor {
     /** True until this node first has the routes of a quorum; so long it asks for no lease. */
     private boolean loading = true;
 
+    private volatile int lapses;
+
     /** Compared by any thread with the clock. */
     private volatile long deadlineMillis = ENDED;
 
@@ -111,6 +113,12 @@ public final class Lease implements HeartbeatPayload, Executor {
     @AnyThread
     public boolean isHeld() {
         return nowMillis() < deadlineMillis;
+    }
+
+    /** How often the lease was lost. */
+    @AnyThread
+    public int lapses() {
+        return lapses;
     }
 
     /**
@@ -445,6 +453,8 @@ public final class Lease implements HeartbeatPayload, Executor {
     }
 
     private void end() {
+        int before = lapses; // only the loop writes it
+        lapses = before + 1;
         resumed = false;
         deadlineMillis = ENDED;
         LOG.warn(

@@ -54,4 +54,36 @@ public interface Receipt {
             }
         };
     }
+
+    /** The same receipt, which then tells the observer too. */
+    default Receipt andThen(Consumer<PublishOutcome> observer) {
+        Receipt first = this;
+        return new Receipt() {
+            @Override
+            public void done(PublishOutcome outcome) {
+                first.done(outcome);
+                observer.accept(outcome);
+            }
+
+            @Override
+            public boolean isCurrent() {
+                return first.isCurrent();
+            }
+
+            @Override
+            public boolean failsFast() {
+                return first.failsFast();
+            }
+
+            @Override
+            public void notSent() {
+                first.notSent();
+            }
+
+            @Override
+            public boolean wouldOvertake() {
+                return first.wouldOvertake();
+            }
+        };
+    }
 }

@@ -1,5 +1,9 @@
 package io.carillon.node.cluster;
 
+import java.util.Collections;
+import java.util.Objects;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -50,12 +54,15 @@ class PublishGateTest {
     private final Subscriber subscriber = new Online(0, "one");
     private final DeliveryLoop deliveryLoop =
             (publication, _, _) -> handedOut.add(text(publication));
+    private final Nowhere nowhere = new Nowhere();
     private final PublishGate publishGate =
-            new PublishGate(loop, new Router(trie, List.of(deliveryLoop), new Nowhere()), 64 << 20);
+            new PublishGate(loop, new Router(trie, List.of(deliveryLoop), nowhere), 64 << 20);
     private final List<Lease> leases = new ArrayList<>();
 
     /** All subscribers are at an event loop. */
     static final class Nowhere implements ShardDelivery {
+        final List<Receipt> retaining = new ArrayList<>();
+
         @Override
         public void probe(Publication publication, Receipt receipt) {
             throw new AssertionError("no canary");
@@ -81,7 +88,7 @@ class PublishGateTest {
 
         @Override
         public void retain(Publication publication, @Nullable PublishReceipt receipt) {
-            throw new AssertionError("nothing is retained");
+            retaining.add(Objects.requireNonNull(receipt).share());
         }
 
         @Override
@@ -151,6 +158,22 @@ class PublishGateTest {
         hold();
         assertEquals(List.of(), handedOut);
         assertEquals(List.of("a NO_MATCHING_SUBSCRIBERS"), answered);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1", "60000, 2"})
+    void aRetainedMessageThatOutlastsTheLeaseIsCorrected(long storingMillis, int deliveries) {
+        hold();
+        publishGate.publish(
+                new Publication(message("a"), QoS.AT_LEAST_ONCE, true, "publisher"),
+                outcome -> answered.add("a " + OutcomeCodes.peer(outcome)));
+        clock.advanceMillis(storingMillis);
+        loop.runUntilIdle();
+        nowhere.retaining.getFirst().done(PublishOutcome.Stored.STORED);
+        hold();
+
+        assertEquals(List.of("a SUCCESS"), answered);
+        assertEquals(Collections.nCopies(deliveries, "a"), handedOut);
     }
 
     /** An exactly-once message of a session whose leader is another since: over, perhaps. */

@@ -84,9 +84,13 @@ public final class PublishGate implements ShardRouter, MessageRouter {
     public @Nullable PublishOutcome publish(
             Publication publication, Match match, @Nullable Receipt receipt) {
         if (receipt == null || isFree()) {
-            return router.publish(publication, match, receipt);
+            return router.publish(
+                    publication, match, receipt == null ? null : watched(publication, receipt));
         }
-        hold(publication, () -> router.publish(publication, receipt), receipt);
+        hold(
+                publication,
+                () -> router.publish(publication, watched(publication, receipt)),
+                receipt);
         return null;
     }
 
@@ -150,9 +154,12 @@ public final class PublishGate implements ShardRouter, MessageRouter {
     @Override
     public void publish(Publication publication, SharedSelection selection, Receipt receipt) {
         if (isFree()) {
-            router.publish(publication, selection, receipt);
+            router.publish(publication, selection, watched(publication, receipt));
         } else {
-            hold(publication, () -> router.publish(publication, selection, receipt), receipt);
+            hold(
+                    publication,
+                    () -> router.publish(publication, selection, watched(publication, receipt)),
+                    receipt);
         }
     }
 
@@ -177,6 +184,21 @@ public final class PublishGate implements ShardRouter, MessageRouter {
         return behind.get() > CONGESTED_MESSAGES || waitingBytes.get() > bytesMax / 4
                 ? Cause.LEASE
                 : router.congestion();
+    }
+
+    /** While the lease is lost, SUBACKs elsewhere don't wait for this node's retained messages. */
+    private Receipt watched(Publication publication, Receipt receipt) {
+        Lease granted = lease;
+        if (!publication.retain() || granted == null) {
+            return receipt;
+        }
+        int lapses = granted.lapses();
+        return receipt.andThen(
+                outcome -> {
+                    if (outcome.isSuccess() && (!granted.isHeld() || granted.lapses() != lapses)) {
+                        hold(publication, () -> router.correct(publication.message()), _ -> {});
+                    }
+                });
     }
 
     private boolean isFree() {

@@ -203,7 +203,9 @@ final class Inbound {
                         && client.filters.stream().noneMatch(each -> each.retainAsPublished);
         boolean corrects =
                 (isContested(message)
+                                || followsContest(message)
                                 || followsRetransmission(message)
+                                || followsLostLease(message)
                                 || followsOlderReplay(message))
                         && (replayed || !publish.dup() && client.session().inbox.has(message));
         Delivery delivery =
@@ -248,6 +250,18 @@ final class Inbound {
                                                 && message.sentAt <= other.acknowledgedAt);
     }
 
+    /** A correction reads the topic again, and may find a newer write that also arrives live. */
+    private boolean followsContest(Published message) {
+        return message.retain
+                && !options.isPersistent()
+                && run.retainedWrites.getOrDefault(message.topic, List.of()).stream()
+                        .anyMatch(
+                                write ->
+                                        write.number < message.number
+                                                && message.sentAt - 500 <= write.acknowledgedAt
+                                                && isContested(write));
+    }
+
     /** This client got the write, which the retained store may have rejected. */
     private boolean isUnstored(Published write) {
         return write.qos.acknowledged()
@@ -287,6 +301,24 @@ final class Inbound {
                         .findFirst()
                         .filter(last -> last.retained && last.message.number < message.number)
                         .isPresent();
+    }
+
+    /**
+     * A node that loses its lease during a retained write has clean sessions read the topic again.
+     */
+    private boolean followsLostLease(Published message) {
+        return message.retain
+                && !options.isPersistent()
+                && run.nodes.stream()
+                        .anyMatch(
+                                node ->
+                                        !run.health
+                                                .unready(node)
+                                                .isCalm(
+                                                        message.sentAt,
+                                                        Math.min(
+                                                                message.acknowledgedAt,
+                                                                run.now())));
     }
 
     private long processedAt() {
