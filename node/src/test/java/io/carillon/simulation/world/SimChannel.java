@@ -135,6 +135,9 @@ final class SimChannel extends AbstractChannel {
 
     @Override
     protected void doClose() {
+        if (!in.hasData() && in.freeBytes() < ByteStream.BUFFER_BYTES) {
+            observer.closedAheadOfData();
+        }
         open = false;
         out.finish();
     }

@@ -21,6 +21,9 @@ public final class SimSocket {
 
         /** The broker is reading these bytes from its socket. */
         default void read(byte[] bytes) {}
+
+        /** The broker has read all that had arrived, and closes while more is on the wire. */
+        default void closedAheadOfData() {}
     }
 
     private final World world;

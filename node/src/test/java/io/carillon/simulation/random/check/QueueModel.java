@@ -100,6 +100,16 @@ public record QueueModel(
                                         Math.min(
                                                 message.routedBy(),
                                                 run.timeline.afterCalm(message.sentAt, 10_000)));
+        if (message.payloadBytes == 0) {
+            // It carries no number, so its own delivery is not recorded.
+            at =
+                    Math.max(
+                            at,
+                            inbox.finishedAfter(
+                                    Math.min(
+                                            message.routedBy(),
+                                            run.timeline.afterCalm(message.sentAt, 10_000))));
+        }
         if (!fifo && !inbox.has(message) && message.expirySeconds > 0) {
             at = Math.max(at, message.sentAt + 1_000L * message.expirySeconds);
         }

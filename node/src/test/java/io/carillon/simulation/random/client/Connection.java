@@ -53,6 +53,7 @@ public final class Connection implements SimSocket.Listener {
     public final int number;
     public final SimNode node;
     public final SimSocket socket;
+    public boolean wasClosedAheadOfData;
     public final boolean cleanStart;
     public final long openedAt;
 
@@ -287,6 +288,11 @@ public final class Connection implements SimSocket.Listener {
     @Override
     public void written(byte[] bytes) {
         answered = true;
+    }
+
+    @Override
+    public void closedAheadOfData() {
+        wasClosedAheadOfData = true;
     }
 
     @Override

@@ -14,8 +14,8 @@ public final class Inbox {
     private final List<Delivery> all = new ArrayList<>();
     private final Map<Integer, List<Delivery>> live = new HashMap<>();
 
-    /** When a message was sent → when the first one arrived that was sent so late. */
-    private final TreeMap<Long, Long> progress = new TreeMap<>();
+    /** When a message was sent → the first one to arrive that was sent so late. */
+    private final TreeMap<Long, Delivery> progress = new TreeMap<>();
 
     public void add(Delivery delivery) {
         all.add(delivery);
@@ -23,7 +23,7 @@ public final class Inbox {
             live.computeIfAbsent(delivery.message.number, _ -> new ArrayList<>(1)).add(delivery);
             if (delivery.qos != QoS.AT_MOST_ONCE
                     && progress.ceilingKey(delivery.message.sentAt) == null) {
-                progress.put(delivery.message.sentAt, delivery.at);
+                progress.put(delivery.message.sentAt, delivery);
             }
         }
     }
@@ -47,7 +47,13 @@ public final class Inbox {
 
     /** When a queue had visibly passed all that it held at that time. */
     public long passed(long millis) {
-        Map.Entry<Long, Long> later = progress.higherEntry(millis);
-        return later == null ? NEVER : later.getValue();
+        Map.Entry<Long, Delivery> later = progress.higherEntry(millis);
+        return later == null ? NEVER : later.getValue().at;
+    }
+
+    /** When the first later message was acknowledged for the last time. */
+    public long finishedAfter(long millis) {
+        Map.Entry<Long, Delivery> later = progress.higherEntry(millis);
+        return later == null ? NEVER : of(later.getValue().message).getLast().finishedAt;
     }
 }

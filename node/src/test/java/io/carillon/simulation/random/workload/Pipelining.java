@@ -131,6 +131,12 @@ public final class Pipelining implements Workload {
                                                     < connection.deadlines.after(
                                                             reading.sentAt, 100),
                                     Excuse.RACE)
+                            // The next connection overtook it on the network.
+                            .unless(
+                                    connection.wasClosedAheadOfData
+                                            && connection.deadlines.nextAttemptAt()
+                                                    < reading.sentAt + 100,
+                                    Excuse.RACE)
                             .require(
                                     collector.session().inbox.has(reading),
                                     reading,
