@@ -1,5 +1,8 @@
 package io.carillon.shard;
 
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicReference;
+import java.lang.ref.WeakReference;
 import io.carillon.loop.AnyThread;
 import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Subscription;
@@ -28,8 +31,25 @@ import java.util.stream.Stream;
 public final class SinkQueues {
     private final Shards shards;
 
+    /** Null unless it is bound to the leadership that answers its first call. */
+    private final @Nullable AtomicReference<@Nullable WeakReference<Leadership>> bound;
+
     public SinkQueues(Shards shards) {
+        this(shards, null);
+    }
+
+    private SinkQueues(
+            Shards shards, @Nullable AtomicReference<@Nullable WeakReference<Leadership>> bound) {
         this.shards = shards;
+        this.bound = bound;
+    }
+
+    /**
+     * For one queue. Calls fail once its leadership has ended, even if this node leads again: the
+     * next one may still have messages that were passed on.
+     */
+    public SinkQueues inOneLeadership() {
+        return new SinkQueues(shards, new AtomicReference<>());
     }
 
     public DeadLetterQueues deadLetters() {
@@ -196,6 +216,25 @@ public final class SinkQueues {
 
     private <T> CompletableFuture<T> tell(
             int number, BiConsumer<LeaderSinks, CompletableFuture<T>> task) {
-        return shards.shard(number).call((leader, answer) -> task.accept(leader.sinks(), answer));
+        return shards.shard(number)
+                .call(
+                        (leader, answer) -> {
+                            if (mayUse(leader)) {
+                                task.accept(leader.sinks(), answer);
+                            } else {
+                                answer.completeExceptionally(new NotLeader(number));
+                            }
+                        });
+    }
+
+    private boolean mayUse(Leadership here) {
+        if (bound == null) {
+            return true;
+        }
+        WeakReference<Leadership> first = bound.get();
+        if (first == null) {
+            bound.set(new WeakReference<>(here));
+        }
+        return first == null || first.refersTo(here);
     }
 }

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Passes one queue of a sink on, on a thread of its own, for as long as this node leads it.
+ * Passes one queue of a sink on, on a thread of its own, for one leadership of its shard.
  *
  * <pre>
  *   enrol ─▶ open the target ─▶ skip what it has ─▶ read a batch ─▶ write ─▶ take it out of the queue
@@ -66,7 +66,7 @@ final class SinkPump {
      */
     SinkPump(SinkSetup sink, SinkSession wanted) {
         this.sink = sink;
-        this.queues = sink.queues();
+        this.queues = sink.queues().inOneLeadership();
         this.batch = sink.config().batch();
         this.deadLetters = new DeadLetters(sink);
         this.backOff = new BackOff(sink.config().retryMillisMax(), sink.runtime().random());
