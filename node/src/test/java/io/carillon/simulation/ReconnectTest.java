@@ -419,6 +419,17 @@ class ReconnectTest {
         assertEquals(late ? List.of() : List.of("reading"), monitor.topics());
     }
 
+    @ParameterizedTest
+    @EnumSource(QoS.class)
+    void anInterruptedAttemptDoesNotOverwriteTheNextStatus(QoS qos) {
+        start(true, 1);
+        sendLate(connect(ID, true), publish("will", qos), publish("reading", QoS.AT_MOST_ONCE));
+        connected(leader).send(publish("will", qos));
+        bed.step(8_000);
+
+        assertEquals(List.of("will", "reading"), monitor.topics());
+    }
+
     @Test
     void mostDisconnectsWithoutAWillNeedNoEntryOfTheirOwn() {
         start(true, 16);

@@ -10,6 +10,7 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Will;
 import io.carillon.net.backpressure.ReadGate;
 import io.carillon.net.backpressure.ReceiveQuota;
 import io.carillon.net.connection.Broker;
@@ -40,6 +41,9 @@ final class SessionlessStage implements Stage {
     /** The client never meant to wait for acknowledgements. */
     private final boolean fireAndForget;
 
+    /** Its will, which is never published; null if the client sent DISCONNECT. */
+    private final @Nullable Will lostWill;
+
     /**
      * QoS 2 messages until their PUBREL, which rules out a retransmission. Bounded by the input.
      */
@@ -56,6 +60,7 @@ final class SessionlessStage implements Stage {
         this.negotiated = negotiated;
         this.identity = identity;
         this.fireAndForget = fireAndForget;
+        this.lostWill = connection.hasPendingDisconnect() ? null : negotiated.connect().will();
         // As MQTT 5, because the resends of older clients are ordered by an attachment.
         Client client =
                 new Client(negotiated.clientId(), MqttVersion.V5, identity, 0, 0, null, false);
@@ -81,7 +86,7 @@ final class SessionlessStage implements Stage {
         publish.releaseHeld();
         if (packet instanceof Disconnect) {
             connection.closeSilently("the client disconnected");
-        } else if (packet instanceof Publish message) {
+        } else if (packet instanceof Publish message && !isStaleStatus(message)) {
             if (!isLeftToSession(message)) {
                 publish(message, packet);
             } else if (message.qos() == QoS.EXACTLY_ONCE && !message.dup()) {
@@ -109,6 +114,13 @@ final class SessionlessStage implements Stage {
             return publish.publish(message, received);
         }
         return true;
+    }
+
+    /** It could overwrite the next connection's status, and no will would correct it. */
+    private boolean isStaleStatus(Publish message) {
+        return lostWill != null
+                && message.retain()
+                && message.message().topic().equals(lostWill.message().topic());
     }
 
     /**
