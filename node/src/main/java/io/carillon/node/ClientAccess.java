@@ -413,7 +413,7 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
     PublishRights rights() {
         return new AuthorRights(
                 new OfflineAccess(access),
-                () -> !rules.files().isEmpty() || stored.hasRules(),
+                () -> !rules.files().isEmpty() || stored.hasRules() || stored.isUnknown(),
                 clock,
                 new SessionRights(
                         access,

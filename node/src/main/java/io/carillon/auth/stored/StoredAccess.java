@@ -28,6 +28,7 @@ public final class StoredAccess implements AccountCheck {
 
     private final MetadataStore store;
     private final CompletableFuture<Void> caughtUp;
+    private final boolean startedEmpty;
     private final InstantSource clock;
     private final AccessPolicy policy = new AccessPolicy();
     private final AccountCache accounts;
@@ -49,6 +50,7 @@ public final class StoredAccess implements AccountCheck {
         this.review = new CoalescedTask(background, this::reviewConnections);
         this.store = store;
         this.caughtUp = store.caughtUp();
+        this.startedEmpty = !store.features().allows(Capability.METADATA_STORE);
         this.clock = clock;
         int recentMax = Math.clamp(heapBytes / HEAP_BYTES_PER_RECENT_ACCOUNT, 1_024, 65_536);
         accounts = new AccountCache(store, background, recentMax, weakCache, this::userChanged);
@@ -127,6 +129,11 @@ public final class StoredAccess implements AccountCheck {
     @Override
     public boolean hasUsers() {
         return hasUsers;
+    }
+
+    /** True until a node with an empty disk has learned whether there are users or rules. */
+    public boolean isUnknown() {
+        return startedEmpty && !caughtUp.isDone();
     }
 
     /** Whether this node knows every change that was acknowledged more than 5 s ago. */
@@ -236,7 +243,7 @@ public final class StoredAccess implements AccountCheck {
     @Override
     public CompletableFuture<Identity> lookUp(Identity identity) {
         String name = identity.userName();
-        if (!isInUse()) {
+        if (!isInUse() && !isUnknown()) {
             return CompletableFuture.completedFuture(identity);
         }
         return name == null ? attach(identity) : account(name).thenApply(identity::withAccount);

@@ -1,8 +1,5 @@
 package io.carillon.auth.stored;
 
-import io.carillon.metadata.FeatureLevel;
-import io.carillon.metadata.MetadataStore;
-import java.lang.reflect.Proxy;
 import static io.carillon.mqtt.packet.ReasonCode.BAD_USER_NAME_OR_PASSWORD;
 import static io.carillon.mqtt.packet.ReasonCode.NOT_AUTHORIZED;
 import static io.carillon.mqtt.packet.ReasonCode.SERVER_UNAVAILABLE;
@@ -16,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.address.AddressGroups;
+import io.carillon.admission.Principals;
 import io.carillon.auth.Access;
 import io.carillon.auth.AnonymousAuthenticator;
 import io.carillon.auth.AuthResult;
@@ -34,16 +32,21 @@ import io.carillon.auth.password.User;
 import io.carillon.auth.scram.ScramAuthenticator;
 import io.carillon.auth.scram.ScramClient;
 import io.carillon.config.auth.AnonymousPolicy;
+import io.carillon.metadata.FeatureLevel;
 import io.carillon.metadata.InMemoryMetadataStore;
 import io.carillon.metadata.MetadataRow;
+import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
 import io.carillon.metadata.MetadataWrite;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.record.Principal;
 import java.lang.ref.WeakReference;
+import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -88,7 +91,7 @@ final class StoredAccessTest {
     }
 
     @Test
-    void aNewNodeRejectsLoginsUntilItKnowsTheFeatureLevel() {
+    void aNewNodeJudgesNoLoginOrWillUntilItKnowsTheStoredUsers() {
         MetadataStore joining =
                 (MetadataStore)
                         Proxy.newProxyInstance(
@@ -110,6 +113,8 @@ final class StoredAccessTest {
         assertEquals(
                 "joining",
                 new GlobalPasswords(access, null).lookup("ann").exceptionNow().getMessage());
+        Identity author = Principals.identity("lamp", new Principal("ann", Set.of()));
+        assertEquals("joining", access.lookUp(author).exceptionNow().getMessage());
     }
 
     private void put(MetadataTable table, String key, byte[] value) {
