@@ -2,29 +2,64 @@ package io.carillon.cluster.protocol;
 
 import io.carillon.cluster.NodeId;
 import io.carillon.loop.AnyThread;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The ids under which the current starts of member nodes number their publications: below 0, and
- * like no other. Bounded by the members.
+ * like no other.
  */
 @AnyThread
 public final class Starts {
     /** What a node that is no member is said to call itself. */
     public static final long UNKNOWN = Long.MIN_VALUE;
 
+    private static final int DEPARTED_MAX = 256;
+
     private final Map<NodeId, Long> starts = new ConcurrentHashMap<>();
+
+    /** The last starts of former members, oldest first. Guarded by itself. */
+    private final LinkedHashMap<NodeId, Long> departed = new LinkedHashMap<>();
 
     /** That start of the node is a member from now on. */
     public void joined(NodeId node, long start) {
         starts.put(node, start);
+        synchronized (departed) {
+            departed.remove(node);
+        }
     }
 
     /** It is not any more. */
     public void left(NodeId node, long start) {
+        if (of(node) == start) {
+            synchronized (departed) {
+                departed.put(node, start);
+                if (departed.size() > DEPARTED_MAX) {
+                    departed.pollFirstEntry();
+                }
+            }
+        }
         starts.remove(node, start);
+    }
+
+    /** Like {@link #of}, but also for a node that has left, and may still serve its clients. */
+    public long latest(NodeId node) {
+        long start = of(node);
+        if (start != UNKNOWN) {
+            return start;
+        }
+        synchronized (departed) {
+            return departed.getOrDefault(node, of(node));
+        }
+    }
+
+    /** The former member whose last start this is, or null. */
+    public @Nullable NodeId departedNode(long start) {
+        synchronized (departed) {
+            return find(departed, start);
+        }
     }
 
     /** What the present start of a node calls itself, or {@link #UNKNOWN}. */
@@ -34,7 +69,11 @@ public final class Starts {
 
     /** The node of a start, or null if that is no member. */
     public @Nullable NodeId node(long start) {
-        for (Map.Entry<NodeId, Long> each : starts.entrySet()) {
+        return find(starts, start);
+    }
+
+    private static @Nullable NodeId find(Map<NodeId, Long> among, long start) {
+        for (Map.Entry<NodeId, Long> each : among.entrySet()) {
             if (each.getValue() == start) {
                 return each.getKey();
             }

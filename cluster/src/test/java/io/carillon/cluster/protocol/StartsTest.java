@@ -23,6 +23,19 @@ class StartsTest {
     }
 
     @Test
+    void theStartsOfTheLastDeparturesAreKept() {
+        for (int i = 0; i <= 256; i++) {
+            starts.joined(new NodeId("n" + i), -1 - i);
+            starts.left(new NodeId("n" + i), -1 - i);
+        }
+
+        assertNull(starts.departedNode(-1));
+        assertEquals(new NodeId("n1"), starts.departedNode(-2));
+        starts.joined(new NodeId("n1"), -500);
+        assertNull(starts.departedNode(-2));
+    }
+
+    @Test
     void theNextStartStaysThoughTheFormerLeavesLater() {
         starts.joined(A, -5);
         starts.joined(A, -6);

@@ -68,6 +68,7 @@ public final class PublishDispatcher implements ShardDelivery {
     private final DeliveryLoops deliveryLoops;
     private final Shards shards;
     private final Starts starts;
+    private final Peers peers;
     private final LocalSharedMembers localMembers;
     private final Settings settings;
     private final DeliveryBudget budget;
@@ -121,6 +122,7 @@ public final class PublishDispatcher implements ShardDelivery {
         this.deliveryLoops = deliveryLoops;
         this.shards = shards;
         this.starts = starts;
+        this.peers = peers;
         this.localMembers = localMembers;
         this.settings = shared.settings;
         this.budget = shared.budget;
@@ -191,7 +193,7 @@ public final class PublishDispatcher implements ShardDelivery {
             case EVENT_LOOP -> new OnNode(sharedFilter, settings.source());
             case SHARD, REMOTE_SHARD ->
                     new InShard(sharedFilter, deliveryLoops.shardOf(deliveryLoop));
-            case PEER -> new OnNode(sharedFilter, starts.of(((PeerNode) member).node()));
+            case PEER -> new OnNode(sharedFilter, starts.latest(((PeerNode) member).node()));
         };
     }
 
@@ -411,7 +413,7 @@ public final class PublishDispatcher implements ShardDelivery {
             @Nullable Target firstAttempt,
             @Nullable PublishReceipt parts) {
         Purpose.Member purpose = new Purpose.Member(selected.sharedFilter(), selected.start());
-        NodeId node = starts.node(selected.start());
+        NodeId node = servingNode(selected.start());
         if (selected.start() == settings.source()) {
             localMembers.deliver(publication, purpose, parts == null ? _ -> {} : parts.share());
         } else if (node != null) {
@@ -422,6 +424,13 @@ public final class PublishDispatcher implements ShardDelivery {
         } else if (publication.qos() == QoS.AT_LEAST_ONCE) {
             hold(publication.returned(), selected.sharedFilter(), shareOf(parts));
         }
+    }
+
+    /** A node that has left the member list keeps its clients until its lease ends. */
+    private @Nullable NodeId servingNode(long start) {
+        NodeId member = starts.node(start);
+        NodeId departed = member == null ? starts.departedNode(start) : null;
+        return departed != null && peers.mayServe(departed) ? departed : member;
     }
 
     private void submit(

@@ -606,6 +606,21 @@ final class PublishDispatcherTest {
         assertEquals(List.of(), outcomes);
     }
 
+    @Test
+    void aNodeThatLeftTheMemberListIsChosenAndReachedWhileItMayServe() {
+        starts.joined(B, -20);
+        starts.left(B, -20);
+        SelectedMember selected = dispatcher.locate(GROUP, new PeerNode(deliveryLoops, 0, B));
+
+        chosen("1", selected);
+
+        assertEquals(new SelectedMember.OnNode(GROUP, -20), selected);
+        assertEquals(
+                List.of(new Purpose.Member(GROUP, -20)),
+                peers.take().stream().map(each -> part(each).purpose()).toList());
+        assertEquals(List.of(), outcomes);
+    }
+
     /** Those it was for are gone with their node, and may have had it [MQTT-4.8.2-5]. */
     @Test
     void whatWasChosenForAStartThatIsGoneGoesToNobody() {
