@@ -171,7 +171,12 @@ final class QueueWorker {
         links.forEach(WorkerLink::drain);
     }
 
-    boolean hasLeft() {
+    /** After a leader change, its links may have left although the client still has their jobs. */
+    boolean isFinished() {
+        return hasLeft() && (open.isEmpty() || successor != null);
+    }
+
+    private boolean hasLeft() {
         return links.stream().allMatch(WorkerLink::hasLeft);
     }
 

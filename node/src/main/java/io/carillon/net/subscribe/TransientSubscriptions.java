@@ -193,7 +193,7 @@ final class TransientSubscriptions {
                     draining.reversed().stream()
                             .filter(
                                     each ->
-                                            !each.hasLeft()
+                                            !each.isFinished()
                                                     && each.subscription()
                                                             .filter()
                                                             .text()
@@ -212,7 +212,7 @@ final class TransientSubscriptions {
             worker.drain();
             draining =
                     Stream.concat(draining.stream(), Stream.of(worker))
-                            .filter(each -> !each.hasLeft())
+                            .filter(each -> !each.isFinished())
                             .toList();
         }
     }

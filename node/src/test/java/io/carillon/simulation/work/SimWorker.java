@@ -87,7 +87,15 @@ final class SimWorker {
 
     /** Pauses and resumes, while it goes on with its open jobs. */
     void resubscribe() {
+        pause();
+        resume();
+    }
+
+    void pause() {
         wire.send(new Unsubscribe(2, filters(), UserProperties.NONE));
+    }
+
+    void resume() {
         wire.send(Subscribe.of(3, filters().getFirst(), SubscriptionOptions.of(QoS.AT_LEAST_ONCE)));
     }
 

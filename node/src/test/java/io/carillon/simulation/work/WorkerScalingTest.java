@@ -59,6 +59,31 @@ class WorkerScalingTest {
         assertEquals(20, worker.received.size());
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aWorkerThatPausesDuringALeaderChangeKeepsOneWindowAndItsTimeout(int partitions) {
+        bench.partitions = partitions;
+        bench.inflight = 8;
+        bench.timeoutMillis = 3_000;
+        bench.start(true);
+        bench.publish(20, 20, 100);
+        SimWorker worker = bench.worker().taking(1_000);
+        bench.await(() -> worker.open.size() == 8);
+
+        worker.pause();
+        bench.run(100);
+        bench.transferLeader();
+        bench.run(1_000);
+        worker.resume();
+        for (int second = 0; second < 12; second++) {
+            bench.run(1_000);
+            assertTrue(worker.open.size() <= 8, worker.open.size() + " open jobs");
+        }
+        bench.awaitFinished(20);
+
+        assertNull(worker.disconnect);
+    }
+
     /** The average number of workers with a job of 100 ms, which is proportional to throughput. */
     private static double busyWorkers(Strategy strategy, int count, int bytes, int inflight) {
         Bench bench = new Bench();
