@@ -204,9 +204,25 @@ public record ConnectionCheck(RunContext run, Findings findings, Client client) 
         return request.type.equals("Connect")
                         && connection.number > 0
                         && connection.will != null
-                        && !run.health.growth().isCalm(request.sentAt, request.sentAt)
+                        && !run.health.growth().isCalm(oldestOpenSince(request), request.sentAt)
                 ? 3_000
                 : 0;
+    }
+
+    /** A retransmitted QoS 2 message keeps its partition from before a growth, and so its place. */
+    private long oldestOpenSince(Request request) {
+        return client.connections.stream()
+                .filter(each -> each.wasAccepted() && each.openedAt < request.sentAt)
+                .reduce((_, later) -> later)
+                .stream()
+                .flatMap(previous -> previous.requests.stream())
+                .filter(
+                        each ->
+                                each.answeredAt == NEVER
+                                        && each.message != null
+                                        && each.message.qos == QoS.EXACTLY_ONCE)
+                .mapToLong(each -> each.message.sentAt)
+                .reduce(request.sentAt, Math::min);
     }
 
     /**

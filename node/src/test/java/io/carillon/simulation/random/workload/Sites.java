@@ -36,6 +36,8 @@ public final class Sites implements Workload {
     /** By then a broadcast has reached evicted sessions, also after a failover. */
     private static final long FAN_OUT_MILLIS = 7_000;
 
+    private static final long DRAIN_MILLIS_MAX = 120_000;
+
     private final RunContext run;
     private final Client mover;
     private final Client worker;
@@ -178,5 +180,12 @@ public final class Sites implements Workload {
     @Override
     public void cleanUp() {
         run.await(() -> allow("site0", ALL));
+        // Each retransmission of a rejected message is another job, so there may be thousands.
+        long deadline = run.now() + DRAIN_MILLIS_MAX;
+        int received;
+        do {
+            received = worker.session().inbox.all().size();
+            run.world.pass(EFFECT_MILLIS);
+        } while (worker.session().inbox.all().size() != received && run.now() < deadline);
     }
 }
