@@ -1,6 +1,5 @@
 package io.carillon.shard;
 
-import java.util.function.UnaryOperator;
 import static io.carillon.session.PublishOutcome.NoSubscribers.NO_SUBSCRIBERS;
 import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
@@ -43,6 +42,7 @@ import io.carillon.stream.partition.PartitionId;
 import io.carillon.topic.Target;
 import io.carillon.topic.Targets;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

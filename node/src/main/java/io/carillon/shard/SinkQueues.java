@@ -1,8 +1,5 @@
 package io.carillon.shard;
 
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.atomic.AtomicReference;
-import java.lang.ref.WeakReference;
 import io.carillon.loop.AnyThread;
 import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Subscription;
@@ -13,14 +10,17 @@ import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.SinkQueueInfo;
 import io.carillon.shard.api.SinkSession;
 import io.carillon.shard.api.Timelines;
+import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The queues of sinks in the shards that this node leads. A sink reads its queue where it is, and

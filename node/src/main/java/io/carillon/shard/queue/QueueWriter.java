@@ -1,6 +1,5 @@
 package io.carillon.shard.queue;
 
-import java.util.function.UnaryOperator;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 import static io.carillon.shard.queue.PendingCommits.done;
 
@@ -28,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Puts publications into the queues of durable sessions: one record for all of a turn. */

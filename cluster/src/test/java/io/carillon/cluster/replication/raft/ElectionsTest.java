@@ -1,12 +1,12 @@
 package io.carillon.cluster.replication.raft;
 
-import java.util.Collections;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.loop.ManualLoop;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
