@@ -5,6 +5,7 @@ import io.carillon.cluster.NodeId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
@@ -109,7 +110,7 @@ public final class MissedMessages {
                                 node ->
                                         !restarted.contains(node)
                                                 && !returned.contains(node)
-                                                && met.get(node).equals(grantors.get(node))
+                                                && Objects.equals(met.get(node), grantors.get(node))
                                                 && isInView.test(node, met.get(node)))
                         .count();
         int size = clusterSize.getAsInt();
