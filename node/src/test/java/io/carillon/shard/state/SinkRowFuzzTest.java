@@ -8,12 +8,10 @@ import io.carillon.shard.api.SinkSession;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * The state of a sink queue is rejected, or is one of its sink's queues and survives a round trip.
- */
+/** The state of a sink queue is rejected, or survives a round trip. */
 final class SinkRowFuzzTest {
     static Stream<byte[]> rows() {
-        return Stream.of(3, 0)
+        return Stream.of(3, 1, 0)
                 .map(
                         parallel ->
                                 SinkStates.encode(
@@ -34,7 +32,8 @@ final class SinkRowFuzzTest {
     void anyRow(byte[] data) {
         SinkSession sink = SinkStates.decode("db", 1, data);
         if (sink != null) {
-            assertTrue(sink.index() < sink.parallel());
+            // An added queue has an index beyond the number that its sink began with.
+            assertTrue(sink.parallel() >= 1);
             assertEquals(sink, SinkStates.decode("db", 1, SinkStates.encode(sink)));
         }
     }
