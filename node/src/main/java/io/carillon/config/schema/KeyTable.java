@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +31,7 @@ public final class KeyTable {
                     "cluster.tls.authority");
 
     private final List<Section> sections;
-    private final Map<String, Key<?>> byPath = new HashMap<>();
+    private final NavigableMap<String, Key<?>> byPath = new TreeMap<>();
     private final Map<String, List<Key<?>>> namedBySection = new HashMap<>();
 
     public KeyTable(List<Section> sections) {
@@ -67,7 +69,8 @@ public final class KeyTable {
             return Optional.empty();
         }
         Key<?> key = byPath.get(path);
-        return Optional.ofNullable(key != null ? key : byPath.get(generic(path)));
+        String generic = key == null ? generic(path) : null;
+        return Optional.ofNullable(generic == null ? key : byPath.get(generic));
     }
 
     /** True if the path is not a key but the start of one, such as {@code mqtt.queue}. */
@@ -82,7 +85,8 @@ public final class KeyTable {
 
     private boolean hasKeyUnder(String path) {
         String prefix = path + ".";
-        return byPath.keySet().stream().anyMatch(known -> known.startsWith(prefix));
+        String next = byPath.ceilingKey(prefix);
+        return next != null && next.startsWith(prefix);
     }
 
     /** What to say of a path that is no key: why not, and which key is probably meant. */
