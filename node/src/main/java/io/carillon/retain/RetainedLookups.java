@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,9 +104,14 @@ public final class RetainedLookups {
         return null;
     }
 
-    /** A topic whose deletion was dropped. Ask only when no look-up is running. */
-    public @Nullable Lookup pollDeleted(Collection<Subscription> subscriptions) {
-        while (!deleted.isEmpty()) {
+    /**
+     * A topic whose deletion was dropped. Ask only when no look-up is running.
+     *
+     * @param unsent whether a topic has an earlier value that the deletion would overtake
+     */
+    public @Nullable Lookup pollDeleted(
+            Collection<Subscription> subscriptions, Predicate<Topic> unsent) {
+        while (!deleted.isEmpty() && !unsent.test(deleted.getFirst())) {
             Topic topic = deleted.removeFirst();
             Lookup next = of(topic, subscriptions);
             if (next != null) {

@@ -328,6 +328,11 @@ public final class Outbox {
         }
     }
 
+    /** Null unless a connection has wills or retained messages that it was not sent yet. */
+    public @Nullable UnsentStatuses unsentStatuses() {
+        return sender == null ? null : sender.unsentStatuses();
+    }
+
     /** Null while no client is connected. */
     public @Nullable OutboxSender sender() {
         return sender;

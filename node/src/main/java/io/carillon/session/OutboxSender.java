@@ -157,7 +157,7 @@ public final class OutboxSender {
         }
     }
 
-    public @Nullable UnsentStatuses unsentStatuses() {
+    @Nullable UnsentStatuses unsentStatuses() {
         return statuses;
     }
 

@@ -97,6 +97,11 @@ public final class UnsentStatuses {
         }
     }
 
+    /** The number of QoS 0 messages that wait. */
+    public int held() {
+        return inOrder.stream().mapToInt(status -> status.followers().size()).sum();
+    }
+
     /** Whether {@link #release} would send something. */
     boolean hasFollowersBefore(long position) {
         return bytes > 0

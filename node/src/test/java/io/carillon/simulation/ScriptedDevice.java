@@ -33,6 +33,9 @@ import java.util.stream.IntStream;
 
 /** A client that publishes numbered messages, and records the numbers that it receives. */
 final class ScriptedDevice implements SimSocket.Listener {
+    /** The number of a message without a payload. */
+    static final int EMPTY = -1;
+
     private final World world;
     final SimSocket socket;
     private final ClientCodec codec;
@@ -130,7 +133,8 @@ final class ScriptedDevice implements SimSocket.Listener {
     private void handle(Packet packet) {
         switch (packet) {
             case Publish publish -> {
-                numbers.add(ByteBuffer.wrap(publish.message().payload()).getInt());
+                byte[] payload = publish.message().payload();
+                numbers.add(payload.length == 0 ? EMPTY : ByteBuffer.wrap(payload).getInt());
                 if (publish.qos().acknowledged()) {
                     acknowledgements.add(
                             publish.qos() == QoS.AT_LEAST_ONCE

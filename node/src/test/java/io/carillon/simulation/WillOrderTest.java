@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.Will;
@@ -127,6 +128,82 @@ class WillOrderTest {
         assertEquals(List.of(2, 6, 3, 4, 5, 7), dashboard.numbers);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theRepairOfADroppedUpdateFollowsTheHeldOnes(boolean clean) {
+        start(Map.of());
+        ScriptedDevice dashboard = stalledDashboard(clean);
+        overflowTheHold().publish("backlog", QoS.AT_LEAST_ONCE, false, 4, 7);
+        bed.step(500);
+        drain(dashboard);
+        assertUpdatesEndWith(6, dashboard);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theRepairOfADroppedDeletionFollowsTheHeldUpdates(boolean clean) {
+        start(Map.of());
+        ScriptedDevice dashboard = stalledDashboard(clean);
+        Message deletion = Message.of(Topic.of("valve"), new byte[0]);
+        ScriptedDevice device = overflowTheHold();
+        device.send(new Publish(deletion, QoS.AT_MOST_ONCE, true, false, 0));
+        device.publish("backlog", QoS.AT_LEAST_ONCE, false, 4, 7);
+        bed.step(500);
+        drain(dashboard);
+        assertUpdatesEndWith(ScriptedDevice.EMPTY, dashboard);
+    }
+
+    private static void assertUpdatesEndWith(int last, ScriptedDevice dashboard) {
+        List<Integer> updates =
+                dashboard.numbers.stream().filter(it -> it != 1 && it != 7).toList();
+        assertEquals(last, updates.getLast());
+        List<Integer> earlier = updates.subList(0, updates.size() - 1);
+        assertEquals(earlier.stream().sorted().distinct().toList(), earlier);
+        assertEquals(List.of(2, 3), earlier.subList(0, 2));
+    }
+
+    /** Update 2 waits for the window, the large ones fill the hold, and the rest are dropped. */
+    private ScriptedDevice overflowTheHold() {
+        ScriptedDevice device = device(deviceNode, true, 0);
+        device.publish("backlog", QoS.AT_LEAST_ONCE, false, 4, 1);
+        device.publish("valve", QoS.AT_LEAST_ONCE, true, 4, 2);
+        for (int number = 3; number <= 6; number++) {
+            device.publish("valve", QoS.AT_MOST_ONCE, true, number <= 4 ? 1_048_500 : 4, number);
+            bed.step(500);
+        }
+        return device;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRetainedQos0WillFollowsTheReplayThatWaitsBehindAFullWindow(boolean clean) {
+        start(Map.of());
+        ScriptedDevice device = device(deviceNode, true, 0, QoS.AT_MOST_ONCE);
+        device.publish("a", QoS.AT_LEAST_ONCE, true, 4, 7);
+        device.publish("t", QoS.AT_LEAST_ONCE, true, 4, ONLINE);
+        bed.step(500);
+        ScriptedDevice dashboard = stalledDashboard(clean);
+        bed.step(500);
+        device.socket.close();
+        bed.step(500);
+        drain(dashboard);
+        assertEquals(List.of(7, ONLINE, OFFLINE), dashboard.numbers);
+    }
+
+    @Test
+    void aHeldMessageCountsAsDroppedWhenItsSubscriberLeaves() {
+        start(Map.of());
+        ScriptedDevice dashboard = stalledDashboard(false);
+        ScriptedDevice device = device(deviceNode, true, 0);
+        device.publish("backlog", QoS.AT_LEAST_ONCE, false, 4, 1);
+        device.publish("valve", QoS.AT_LEAST_ONCE, true, 4, 2);
+        device.publish("valve", QoS.AT_MOST_ONCE, true, 4, 3);
+        bed.step(500);
+        dashboard.socket.close();
+        bed.step(500);
+        assertEquals(1, bed.node(leader).shards().metrics().droppedOffline.sum());
+    }
+
     @Test
     void aNewLeaderPublishesTheDueWillBeforeItAcceptsTheNextConnection() {
         start(Map.of());
@@ -181,10 +258,9 @@ class WillOrderTest {
     private ScriptedDevice stalledDashboard(boolean clean) {
         ScriptedDevice dashboard =
                 new ScriptedDevice(
-                                bed.world(), bed.machine(dashboardNode), "dashboard", clean, 0, 1)
-                        .subscribe("#");
+                        bed.world(), bed.machine(dashboardNode), "dashboard", clean, 0, 1);
         dashboard.acknowledges = false;
-        return dashboard;
+        return dashboard.subscribe("#");
     }
 
     private void drain(ScriptedDevice dashboard) {

@@ -187,7 +187,7 @@ public final class RetainedFeed {
     }
 
     private boolean begin() {
-        Lookup deleted = lookups.pollDeleted(session.subscriptions());
+        Lookup deleted = lookups.pollDeleted(session.subscriptions(), session::hasUnsentRetained);
         if (deleted != null) {
             session.deliverRetained(
                     deleted.deletion(), QoS.AT_MOST_ONCE, deleted.subscription(), false);
@@ -239,12 +239,15 @@ public final class RetainedFeed {
 
     private boolean deliver(RetainedRow row, Pass current) {
         Subscription subscription = current.lookup.subscription();
+        Topic topic = row.message().topic();
+        boolean owed = !lookups.isSuperseded(topic);
         if (row.qos().min(subscription.options().maximumQos()).acknowledged()
-                && !session.hasRoomFor(row.message())) {
+                ? !session.hasRoomFor(row.message())
+                : owed && session.hasUnsentRetained(topic)) {
             return false;
         }
         current.consumed++;
-        if (!lookups.isSuperseded(row.message().topic())) {
+        if (owed) {
             boolean asNew = subscription.filter().equals(current.lookup.filter());
             session.deliverRetained(row.message(), row.qos(), subscription, asNew);
         }

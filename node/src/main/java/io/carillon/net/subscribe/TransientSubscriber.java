@@ -235,17 +235,25 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                         retain,
                         target.identifiers(),
                         GroupMembership.share(publication, target.sharedFilter()));
-        if (drop == null && qos.acknowledged() && session.waiting() > 0 && publication.isStatus()) {
+        if (drop == null && qos.acknowledged() && publication.isStatus()) {
+            queuedStatus(publication.willOf(), publication.retain(), message.topic());
+        }
+        return drop;
+    }
+
+    /** The newest message of the queue is a status, unless it was sent at once. */
+    private void queuedStatus(@Nullable String willOf, boolean retained, Topic topic) {
+        if (session.waiting() > 0) {
             if (statuses == null) {
                 statuses = new UnsentStatuses(connection.deliveryLoop().memory().queues());
             }
-            statuses.add(
-                    publication.willOf(),
-                    publication.retain(),
-                    message.topic(),
-                    session.position() + session.waiting() - 1);
+            statuses.add(willOf, retained, topic, session.position() + session.waiting() - 1);
         }
-        return drop;
+    }
+
+    /** Whether a retained message at QoS 0 would overtake an earlier one. */
+    boolean hasUnsentRetained(Topic topic) {
+        return statuses != null && statuses.blocks(null, true, topic);
     }
 
     private void releaseBehindStatuses() {
@@ -286,22 +294,25 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
      * @param asNew true if it is new [MQTT3-3.3.1-8], false if the client has missed the message
      */
     void deliverRetained(Message message, QoS qos, Subscription subscription, boolean asNew) {
+        QoS granted = qos.min(subscription.options().maximumQos());
         // At QoS 2 the flag tells a repeated value from its live copy.
         boolean retain =
-                asNew
-                        || subscription.options().retainAsPublished()
-                        || qos.min(subscription.options().maximumQos()) == QoS.EXACTLY_ONCE;
-        replay(message, qos, retain, subscription);
+                asNew || subscription.options().retainAsPublished() || granted == QoS.EXACTLY_ONCE;
+        if (replay(message, qos, retain, subscription) && granted.acknowledged()) {
+            queuedStatus(null, true, message.topic());
+        }
     }
 
-    void replay(Message message, QoS qos, boolean retain, Subscription subscription) {
+    /** Returns false if the message is dropped. */
+    boolean replay(Message message, QoS qos, boolean retain, Subscription subscription) {
         int identifier = subscription.identifier();
-        send(
-                message,
-                qos.min(subscription.options().maximumQos()),
-                retain,
-                identifier == 0 ? Publish.NO_IDENTIFIERS : new int[] {identifier},
-                null);
+        return send(
+                        message,
+                        qos.min(subscription.options().maximumQos()),
+                        retain,
+                        identifier == 0 ? Publish.NO_IDENTIFIERS : new int[] {identifier},
+                        null)
+                == null;
     }
 
     boolean hasJobs() {

@@ -59,7 +59,7 @@ final class Qos0Delivery {
         Client client = subscriber.client();
         Outbox outbox = subscriber.session().outbox();
         OutboxSender sender = outbox.sender();
-        UnsentStatuses statuses = sender == null ? null : sender.unsentStatuses();
+        UnsentStatuses statuses = outbox.unsentStatuses();
         String publisher = publication.publisherId();
         if (statuses != null
                 && statuses.blocks(publisher, publication.retain(), packet.message().topic())) {

@@ -69,6 +69,7 @@ public final class RetainedFeed implements Client.Feed {
         final ReplayScan scan;
         int neededBytes;
         boolean needsConsumer;
+        @Nullable Topic atQos0;
         boolean followsSuback;
 
         Pass(Lookup lookup, ReplayScan scan) {
@@ -274,7 +275,9 @@ public final class RetainedFeed implements Client.Feed {
                 && !channel.congested()
                 && writer.hasRoom(0)
                 && shard.journal().takesMore()) {
-            Lookup deleted = lookups.pollDeleted(session.subscriptions().values());
+            Lookup deleted =
+                    lookups.pollDeleted(
+                            session.subscriptions().values(), writer::hasUnsentRetained);
             if (deleted == null) {
                 return;
             }
@@ -302,6 +305,10 @@ public final class RetainedFeed implements Client.Feed {
         ClientChannel channel = client.channel;
         // A missed update waits for the socket, or later updates would queue up behind it.
         if (current.lookup.missed() && (channel == null || channel.congested())) {
+            return false;
+        }
+        Topic topic = current.atQos0;
+        if (topic != null && writer.hasUnsentRetained(topic) && !lookups.isSuperseded(topic)) {
             return false;
         }
         // Even with a full queue, a look-up that finds nothing saves a commit.
@@ -384,6 +391,7 @@ public final class RetainedFeed implements Client.Feed {
         Message message = writer.message(row);
         QoS qos = writer.qos(row, subscription);
         current.neededBytes = message.bytes();
+        current.atQos0 = qos.acknowledged() ? null : topic;
         // Without a stored cursor, waiting would keep the session in the heap.
         current.needsConsumer =
                 !qos.acknowledged() && !shard.settings().qos0WhileOffline() && progress.isEnabled();

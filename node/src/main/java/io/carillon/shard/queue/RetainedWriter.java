@@ -13,6 +13,8 @@ import io.carillon.record.Stamp;
 import io.carillon.session.DropRecord;
 import io.carillon.session.DurableSession;
 import io.carillon.session.Outbox;
+import io.carillon.session.OutboxSender;
+import io.carillon.session.UnsentStatuses;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.ReadAccess;
@@ -38,6 +40,12 @@ record RetainedWriter(
                 && (!outbox.isFullOfReadable(bytes) || bytes > outbox.limits().bytesMax())
                 && (shard.diskSpace().mayGrow(shard.number())
                         || (hasConsumer() && outbox.messages() < LOW_DISK_MESSAGES_MAX));
+    }
+
+    /** Whether a retained message at QoS 0 would overtake an earlier one. */
+    boolean hasUnsentRetained(Topic topic) {
+        UnsentStatuses statuses = session.outbox().unsentStatuses();
+        return statuses != null && statuses.blocks(null, true, topic);
     }
 
     /** A sink gets only the topics of its partition, and each once, however many filters match. */
@@ -84,15 +92,8 @@ record RetainedWriter(
     void add(Message message, QoS qos, boolean retain, int identifier) {
         int[] identifiers = identifier == 0 ? Publish.NO_IDENTIFIERS : new int[] {identifier};
         shard.queues().begin(message, false, false);
-        Queued queued =
-                session.outbox()
-                        .offer(
-                                message,
-                                qos,
-                                retain,
-                                identifiers,
-                                null,
-                                new ClientEffects(shard, client));
+        ClientEffects effects = new ClientEffects(shard, client);
+        Queued queued = session.outbox().offer(message, qos, retain, identifiers, null, effects);
         if (queued == null) { // larger than the whole queue
             shard.decided(client, message.topic(), qos, DropRecord.Reason.QUEUE_FULL);
             SinkQueue sink = client.sink();
@@ -103,6 +104,10 @@ record RetainedWriter(
                 shard.metrics().queueFull.increment();
             }
             return;
+        }
+        OutboxSender sender = session.outbox().sender();
+        if (qos.acknowledged() && sender != null && client.isConnected()) {
+            sender.queuedStatus(null, true, message.topic(), queued.seq(), effects.congested());
         }
         shard.queues().add(session.row().session(), queued);
         shard.journal()
