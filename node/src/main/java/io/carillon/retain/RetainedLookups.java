@@ -89,13 +89,17 @@ public final class RetainedLookups {
         return !missed.isEmpty() || !deleted.isEmpty() || !postponedMissed.isEmpty();
     }
 
-    /** The next look-up that is not postponed. */
-    public @Nullable Lookup poll(Collection<Subscription> subscriptions) {
+    /**
+     * The next look-up that is not postponed.
+     *
+     * @param unsent whether a topic has an earlier value, for which its repair has to wait
+     */
+    public @Nullable Lookup poll(Collection<Subscription> subscriptions, Predicate<Topic> unsent) {
         if (!pending.isEmpty()) {
             Subscription next = pending.pollFirstEntry().getValue();
             return new Lookup(next, next.filter(), false);
         }
-        while (!missed.isEmpty()) {
+        while (!missed.isEmpty() && !unsent.test(missed.getFirst())) {
             Lookup next = of(missed.removeFirst(), subscriptions);
             if (next != null) {
                 return next;

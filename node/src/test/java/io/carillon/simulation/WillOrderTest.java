@@ -133,10 +133,9 @@ class WillOrderTest {
     void theRepairOfADroppedUpdateFollowsTheHeldOnes(boolean clean) {
         start(Map.of());
         ScriptedDevice dashboard = stalledDashboard(clean);
-        overflowTheHold().publish("backlog", QoS.AT_LEAST_ONCE, false, 4, 7);
-        bed.step(500);
+        overflowTheHold();
         drain(dashboard);
-        assertUpdatesEndWith(6, dashboard);
+        assertUpdatesEndWith(6, dashboard, clean);
     }
 
     @ParameterizedTest
@@ -150,16 +149,14 @@ class WillOrderTest {
         device.publish("backlog", QoS.AT_LEAST_ONCE, false, 4, 7);
         bed.step(500);
         drain(dashboard);
-        assertUpdatesEndWith(ScriptedDevice.EMPTY, dashboard);
+        assertUpdatesEndWith(ScriptedDevice.EMPTY, dashboard, clean);
     }
 
-    private static void assertUpdatesEndWith(int last, ScriptedDevice dashboard) {
+    private static void assertUpdatesEndWith(int last, ScriptedDevice dashboard, boolean clean) {
         List<Integer> updates =
                 dashboard.numbers.stream().filter(it -> it != 1 && it != 7).toList();
-        assertEquals(last, updates.getLast());
-        List<Integer> earlier = updates.subList(0, updates.size() - 1);
-        assertEquals(earlier.stream().sorted().distinct().toList(), earlier);
-        assertEquals(List.of(2, 3), earlier.subList(0, 2));
+        // A clean session has less memory for its hold.
+        assertEquals(clean ? List.of(2, 3, last) : List.of(2, 3, 4, last), updates);
     }
 
     /** Update 2 waits for the window, the large ones fill the hold, and the rest are dropped. */
@@ -169,6 +166,7 @@ class WillOrderTest {
         device.publish("valve", QoS.AT_LEAST_ONCE, true, 4, 2);
         for (int number = 3; number <= 6; number++) {
             device.publish("valve", QoS.AT_MOST_ONCE, true, number <= 4 ? 1_048_500 : 4, number);
+            device.publish("backlog", QoS.AT_LEAST_ONCE, false, 4, 7);
             bed.step(500);
         }
         return device;

@@ -194,7 +194,7 @@ public final class RetainedFeed {
             outdated = true;
             return true;
         }
-        Lookup next = lookups.poll(session.subscriptions());
+        Lookup next = lookups.poll(session.subscriptions(), session::hasUnsentRetained);
         if (next == null) {
             return false;
         }

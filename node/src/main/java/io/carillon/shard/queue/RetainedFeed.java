@@ -293,7 +293,7 @@ public final class RetainedFeed implements Client.Feed {
 
     private @Nullable Pass begin() {
         repeatDeletions();
-        Lookup next = lookups.poll(session.subscriptions().values());
+        Lookup next = lookups.poll(session.subscriptions().values(), writer::hasUnsentRetained);
         if (next != null) {
             pass = new Pass(next, new ReplayScan(shard.retained(), next.filter()));
             outdated |= next.missed();
