@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which clean sessions a node disconnects after the cluster has gone on without it. */
@@ -57,6 +58,45 @@ class MissedMessagesNoticeTest {
         assertTrue(bed.world().passUntil(30_000, bed.machine(2)::isReady));
         bed.step(100);
         assertFalse(subscriber.socket.isOpenAtServer());
+    }
+
+    /** Node 1 acknowledges messages without node 2, and forgets that in a crash. */
+    @ParameterizedTest
+    @CsvSource({"2100, false", "2100, true", "2200, false", "2200, true"})
+    void aSubscriberIsDisconnectedAlthoughTheGrantorReturnsUnderTheOldLease(
+            int cutMillis, boolean restarts) {
+        bed = new Testbed(1, true, Map.of(), _ -> {});
+        assertTrue(bed.world().passUntil(60_000, bed::isReady));
+        bed.step(1_000);
+        ScriptedDevice subscriber =
+                new ScriptedDevice(bed.world(), bed.machine(2), "subscriber", true, 0, 0)
+                        .subscribe();
+        ScriptedDevice publisher =
+                new ScriptedDevice(bed.world(), bed.machine(1), "publisher", true, 0, 0);
+        isolate(2, 0);
+        isolate(2, 1);
+        bed.step(cutMillis);
+        bed.heal();
+        isolate(2, 1);
+        for (int i = 0; i < 20 && publisher.acknowledged.isEmpty(); i++) {
+            publisher.publish("t", QoS.AT_LEAST_ONCE, false, 4, i);
+            bed.step(200);
+        }
+        bed.crash(1);
+        bed.heal();
+        if (restarts) {
+            bed.machine(1).start();
+        }
+
+        assertTrue(bed.world().passUntil(30_000, bed.machine(2)::isReady));
+        bed.step(5_000);
+        assertFalse(subscriber.numbers.containsAll(publisher.acknowledged), "nothing was missed");
+        assertFalse(subscriber.socket.isOpenAtServer());
+    }
+
+    private void isolate(int node, int from) {
+        bed.cut(node, from);
+        bed.cut(from, node);
     }
 
     private ScriptedDevice device(String id) {

@@ -42,6 +42,7 @@ final class ScriptedDevice implements SimSocket.Listener {
     private final List<Packet> acknowledgements = new ArrayList<>();
     final List<Integer> atQos0 = new ArrayList<>();
     final List<Integer> numbers = new ArrayList<>();
+    final List<Integer> acknowledged = new ArrayList<>();
     boolean acknowledges = true;
     boolean connected;
     boolean unsubscribed;
@@ -147,6 +148,8 @@ final class ScriptedDevice implements SimSocket.Listener {
                     acknowledgeAll();
                 }
             }
+            case Puback puback when !puback.reason().isError() ->
+                    acknowledged.add(puback.packetId() - 1);
             case Pubrec pubrec when !pubrec.reason().isError() ->
                     send(new Pubrel(pubrec.packetId()));
             case Pubrel pubrel -> send(new Pubcomp(pubrel.packetId()));

@@ -256,7 +256,7 @@ final class ClusterProtocols {
                     // It may have dropped this process's leaderships with those of the last.
                     leaderships.renewal().run();
                     traffic.forgottenBy(from);
-                    missed.met(from, start);
+                    missed.met(from, start, leasing.lease().nowMillis());
                 });
     }
 

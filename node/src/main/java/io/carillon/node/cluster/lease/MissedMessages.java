@@ -3,10 +3,8 @@ package io.carillon.node.cluster.lease;
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -30,16 +28,13 @@ public final class MissedMessages {
     /** The starts that have granted this node's lease. Only they report that they left it out. */
     private final Map<NodeId, Incarnation> grantors = new HashMap<>();
 
-    /** Nodes that started since the lease ended. They do not know who was given up. */
-    private final Set<NodeId> restarted = new HashSet<>();
+    /**
+     * When a node came back, by a restart or after it gave this one up. It has reported nothing.
+     */
+    private final Map<NodeId, Long> returns = new HashMap<>();
 
-    /** Nodes that had given this one up since the lease ended. */
-    private final Set<NodeId> returned = new HashSet<>();
-
-    /** When each node reported an exclusion; unlike {@link #excluded}, also under the lease. */
+    /** When each node reported an exclusion. */
     private final Map<NodeId, Long> reports = new HashMap<>();
-
-    private boolean excluded;
 
     /**
      * Nothing was missed.
@@ -60,26 +55,21 @@ public final class MissedMessages {
     }
 
     /** A start of a node has met this one: for the first time, or since it had given it up. */
-    public void met(NodeId node, Incarnation start) {
+    public void met(NodeId node, Incarnation start, long nowMillis) {
         Incarnation former = met.put(node, start);
-        if (isHeld.getAsBoolean()) {
-            return;
-        }
-        if (start.equals(former)) {
-            returned.add(node);
-        } else {
-            restarted.add(node);
+        if (former != null || !isHeld.getAsBoolean()) {
+            returns.put(node, nowMillis);
         }
     }
 
     /** A node has let another go on without this one, though it may not have given it up itself. */
     public void excluded(NodeId by, long nowMillis) {
         reports.put(by, nowMillis);
-        excluded |= !isHeld.getAsBoolean();
     }
 
-    /** Notes who grants the lease, and forgets the exclusions that it has outlasted. */
+    /** Notes who grants the lease, and forgets the returns and exclusions that it has outlasted. */
     public void held(BiPredicate<NodeId, Long> isRenewedSince) {
+        returns.entrySet().removeIf(each -> isRenewedSince.test(each.getKey(), each.getValue()));
         reports.entrySet().removeIf(each -> isRenewedSince.test(each.getKey(), each.getValue()));
         met.forEach(
                 (node, start) -> {
@@ -96,10 +86,8 @@ public final class MissedMessages {
         if (mayHaveBeenPassed()) {
             disconnect.run();
         }
-        returned.clear();
+        returns.clear();
         reports.clear();
-        excluded = false;
-        restarted.clear();
     }
 
     /** Whether a returned, restarted or absent node could have had a quorum without this one. */
@@ -108,17 +96,16 @@ public final class MissedMessages {
                 met.keySet().stream()
                         .filter(
                                 node ->
-                                        !restarted.contains(node)
-                                                && !returned.contains(node)
+                                        !returns.containsKey(node)
                                                 && Objects.equals(met.get(node), grantors.get(node))
                                                 && isInView.test(node, met.get(node)))
                         .count();
         int size = clusterSize.getAsInt();
         long silent = size - 1 - witnesses;
-        if (!returned.isEmpty()) {
-            // A quorum that includes a witness was reported.
-            return !reports.isEmpty() || silent > size / 2;
+        if (!reports.isEmpty()) {
+            return silent > 0 || !returns.isEmpty();
         }
-        return excluded ? silent > 0 : !restarted.isEmpty() && silent > size / 2;
+        // A quorum that includes a witness would have been reported.
+        return !returns.isEmpty() && silent > size / 2;
     }
 }

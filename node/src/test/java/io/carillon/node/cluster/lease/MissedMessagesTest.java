@@ -25,11 +25,16 @@ class MissedMessagesTest {
                     () -> ended++);
 
     private void meets(int boot) {
-        missed.met(NODE, new Incarnation(new DiskId(0, 7), boot, boot * 1_000L));
+        missed.met(NODE, new Incarnation(new DiskId(0, 7), boot, boot * 1_000L), 10);
+    }
+
+    private void greets(String witness) {
+        Incarnation start = new Incarnation(new DiskId(0, witness.hashCode()), 1, 1);
+        missed.met(new NodeId(witness), start, 10);
     }
 
     private void grants(String witness) {
-        missed.met(new NodeId(witness), new Incarnation(new DiskId(0, witness.hashCode()), 1, 1));
+        greets(witness);
         missed.held((_, _) -> true);
     }
 
@@ -79,6 +84,7 @@ class MissedMessagesTest {
 
         witnessIsUp = false;
         missed.excluded(new NodeId("witness"), 10);
+        missed.held((_, _) -> true);
         held = false;
         resume();
         assertEquals(0, ended, "the lease outlasted it");
@@ -109,7 +115,7 @@ class MissedMessagesTest {
         meets(1);
         held = false;
         size = 4;
-        missed.met(new NodeId("new"), new Incarnation(new DiskId(0, 9), 1, 1));
+        missed.met(new NodeId("new"), new Incarnation(new DiskId(0, 9), 1, 1), 10);
         meets(2);
         resume();
         assertEquals(1, ended);
@@ -118,7 +124,7 @@ class MissedMessagesTest {
     @Test
     void aNodeThatHasNeverGrantedTheLeaseIsNoWitness() {
         NodeId joining = new NodeId("new");
-        missed.met(joining, new Incarnation(new DiskId(0, 9), 1, 1));
+        missed.met(joining, new Incarnation(new DiskId(0, 9), 1, 1), 10);
         meets(1);
         missed.held((node, _) -> !node.equals(joining));
         held = false;
@@ -129,9 +135,10 @@ class MissedMessagesTest {
 
     /** That one was cut off itself, and answered nobody. */
     @Test
-    void whoHoldsTheLeaseHasMissedNothing() {
+    void whoKeepsTheLeaseHasMissedNothing() {
         meets(1);
         meets(1);
+        missed.held((_, _) -> true);
         held = false;
         resume();
         assertEquals(0, ended);
@@ -148,6 +155,33 @@ class MissedMessagesTest {
         meets(1);
         resume();
         assertEquals(expected, ended);
+    }
+
+    /** While it had given this node up, it reported no exclusion. */
+    @ParameterizedTest
+    @CsvSource({"1, 9, 1", "2, 9, 1", "1, 11, 0", "2, 11, 0"})
+    void aGrantorThatCameBackIsNoWitnessUntilItRenewsTheLease(
+            int boot, long renewedAt, int expected) {
+        meets(1);
+        grants("witness");
+        meets(boot);
+        missed.held((_, since) -> renewedAt > since);
+        held = false;
+        greets("witness");
+        resume();
+        assertEquals(expected, ended);
+    }
+
+    @Test
+    void anExclusionUnderTheLeaseCountsIfAnotherNodeIsAbsentLater() {
+        grants("witness");
+        meets(1);
+        missed.held((_, _) -> true);
+        missed.excluded(NODE, 10);
+        held = false;
+        witnessIsUp = false;
+        resume();
+        assertEquals(1, ended);
     }
 
     @ParameterizedTest
