@@ -453,10 +453,11 @@ public final class Inbound {
      */
     private void fail(Exchange exchange, PublishOutcome error, Effects effects) {
         close(exchange.packetId);
-        if (exchange.retry) {
-            return;
+        boolean dropped = error instanceof Dropped;
+        if (exchange.retry && !dropped) {
+            return; // its refusal stands
         }
-        if (!error.isRecorded(true) && !(error instanceof Dropped)) {
+        if (!error.isRecorded(true) && !dropped) {
             effects.append(new InboundCompleted(session, exchange.packetId));
             return;
         }

@@ -180,6 +180,16 @@ class InboundTest {
         assertEquals(0, bench.refusals.size());
     }
 
+    /** Routing it by its old partition count would stop the added partitions again each time. */
+    @Test
+    void aRetryThatNoReceiverRejectedIsNotRoutedAgain() {
+        routed(publish(1, false), ReasonCode.SERVER_BUSY);
+        routed(publish(1, true), ReasonCode.QUOTA_EXCEEDED);
+        bench.attach(16);
+        assertNull(publish(1, true));
+        assertEquals(List.of("pubrec #1 QUOTA_EXCEEDED"), bench.take());
+    }
+
     @Test
     void refusalsAreBounded() {
         for (int id = 1; id <= RefusedPublishes.COUNT_MAX + 5; id++) {
