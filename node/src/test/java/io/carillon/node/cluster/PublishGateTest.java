@@ -26,6 +26,7 @@ import io.carillon.shard.api.DeliveryLoop;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.SharedSelection;
+import io.carillon.shard.api.WillCopy;
 import io.carillon.stream.StreamSpec;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Subscriber;
@@ -148,6 +149,18 @@ class PublishGateTest {
     void whatNobodyWaitsForIsNot() {
         publish("a", QoS.AT_MOST_ONCE);
         assertEquals(List.of("a"), handedOut);
+    }
+
+    /** Receivers keep only the first copy. */
+    @Test
+    void aRelayedWillPrecedesMessagesThatWaitAndThoseThatDoNot() {
+        Publication will = publication(message("will"), QoS.AT_MOST_ONCE);
+        publishGate.relay(new WillCopy(will, List.of(), false));
+        publish("a", QoS.AT_MOST_ONCE);
+        publish("b", QoS.AT_LEAST_ONCE);
+        assertEquals(List.of("will", "a"), handedOut);
+        hold();
+        assertEquals(List.of("will", "a", "will", "b"), handedOut);
     }
 
     @Test

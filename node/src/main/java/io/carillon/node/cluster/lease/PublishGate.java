@@ -16,6 +16,7 @@ import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.SharedSelection;
+import io.carillon.shard.api.WillCopy;
 import io.carillon.topic.Match;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -133,6 +134,16 @@ public final class PublishGate implements ShardRouter, MessageRouter {
             router.retry(publication, selection, receipt);
         } else {
             hold(publication, () -> router.retry(publication, selection, receipt), receipt);
+        }
+    }
+
+    /** QoS 0 messages don't wait, so a copy goes ahead of them by what is known. */
+    @Override
+    public void relay(WillCopy will) {
+        boolean free = isFree();
+        will.publish(router);
+        if (!free) {
+            will.publish(this);
         }
     }
 
