@@ -146,12 +146,7 @@ final class ClusterProtocols {
                         leasing.lease()::outlast,
                         leasing::ended,
                         parts.incarnations());
-        missed =
-                new MissedMessages(
-                        leasing.lease()::isHeld,
-                        leasing.lease()::restsOn,
-                        members()::size,
-                        services.missed());
+        missed = new MissedMessages(leasing.lease()::restsOn, members()::size, services.missed());
         followMembers();
         bootstrap =
                 BootstrapProtocol.of(

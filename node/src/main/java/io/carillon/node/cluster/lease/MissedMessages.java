@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiPredicate;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
 /**
@@ -17,7 +16,6 @@ import java.util.function.IntSupplier;
 public final class MissedMessages {
     private static final long EVER = Long.MIN_VALUE / 2;
 
-    private final BooleanSupplier isHeld;
     private final BiPredicate<NodeId, Incarnation> isInView;
     private final IntSupplier clusterSize;
     private final Runnable disconnect;
@@ -28,9 +26,7 @@ public final class MissedMessages {
     /** The starts that have granted this node's lease. Only they report that they left it out. */
     private final Map<NodeId, Incarnation> grantors = new HashMap<>();
 
-    /**
-     * When a node came back, by a restart or after it gave this one up. It has reported nothing.
-     */
+    /** When a node came: new, restarted, or after it gave this one up. It has reported nothing. */
     private final Map<NodeId, Long> returns = new HashMap<>();
 
     /** When each node reported an exclusion. */
@@ -39,27 +35,22 @@ public final class MissedMessages {
     /**
      * Nothing was missed.
      *
-     * @param isHeld whether this node holds its lease: if so, nobody has gone on without it
      * @param isInView whether the lease needs a node's agreement; any other may have kept silent
      * @param disconnect ends the clean sessions that may have missed messages or a takeover
      */
     public MissedMessages(
-            BooleanSupplier isHeld,
             BiPredicate<NodeId, Incarnation> isInView,
             IntSupplier clusterSize,
             Runnable disconnect) {
         this.isInView = isInView;
         this.clusterSize = clusterSize;
-        this.isHeld = isHeld;
         this.disconnect = disconnect;
     }
 
     /** A start of a node has met this one: for the first time, or since it had given it up. */
     public void met(NodeId node, Incarnation start, long nowMillis) {
-        Incarnation former = met.put(node, start);
-        if (former != null || !isHeld.getAsBoolean()) {
-            returns.put(node, nowMillis);
-        }
+        met.put(node, start);
+        returns.put(node, nowMillis);
     }
 
     /** A node has let another go on without this one, though it may not have given it up itself. */
@@ -86,8 +77,15 @@ public final class MissedMessages {
         if (mayHaveBeenPassed()) {
             disconnect.run();
         }
-        returns.clear();
+        // Whoever is left out of the new lease may not have taken this node back yet.
+        reports.forEach(returns::putIfAbsent);
         reports.clear();
+        met.forEach(
+                (node, start) -> {
+                    if (isInView.test(node, start)) {
+                        returns.remove(node);
+                    }
+                });
     }
 
     /** Whether a returned, restarted or absent node could have had a quorum without this one. */

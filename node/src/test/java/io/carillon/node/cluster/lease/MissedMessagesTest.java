@@ -13,16 +13,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MissedMessagesTest {
     private static final NodeId NODE = new NodeId("n1");
 
-    private boolean held = true;
     private boolean witnessIsUp = true;
     private int ended;
     private int size = 3;
     private final MissedMessages missed =
             new MissedMessages(
-                    () -> held,
-                    (node, _) -> node.equals(NODE) || witnessIsUp,
-                    () -> size,
-                    () -> ended++);
+                    (node, _) -> node.equals(NODE) || witnessIsUp, () -> size, () -> ended++);
 
     private void meets(int boot) {
         missed.met(NODE, new Incarnation(new DiskId(0, 7), boot, boot * 1_000L), 10);
@@ -38,37 +34,28 @@ class MissedMessagesTest {
         missed.held((_, _) -> true);
     }
 
-    private void resume() {
-        missed.resumed();
-        held = true;
-    }
-
     @Test
     void whoWasGivenUpHasMissedSomething() {
         meets(1);
-        held = false;
         meets(1);
         assertEquals(0, ended, "nobody can connect again yet");
-        resume();
+        missed.resumed();
         assertEquals(1, ended);
-        held = false;
-        resume();
+        missed.resumed();
         assertEquals(1, ended, "nobody has given it up since");
     }
 
     @Test
     void aRestartCountsOnlyIfAQuorumMayHaveForgotten() {
         grants("witness");
-        held = false;
         meets(1);
         meets(2);
-        resume();
+        missed.resumed();
         assertEquals(0, ended);
 
-        held = false;
         witnessIsUp = false;
         meets(3);
-        resume();
+        missed.resumed();
         assertEquals(1, ended);
     }
 
@@ -77,21 +64,18 @@ class MissedMessagesTest {
         grants("witness");
         meets(1);
         missed.held((_, _) -> true);
-        held = false;
         missed.excluded(new NodeId("witness"), 10);
-        resume();
+        missed.resumed();
         assertEquals(0, ended, "all are there to say so");
 
         witnessIsUp = false;
         missed.excluded(new NodeId("witness"), 10);
         missed.held((_, _) -> true);
-        held = false;
-        resume();
+        missed.resumed();
         assertEquals(0, ended, "the lease outlasted it");
 
-        held = false;
         missed.excluded(new NodeId("witness"), 10);
-        resume();
+        missed.resumed();
         assertEquals(1, ended);
     }
 
@@ -99,25 +83,22 @@ class MissedMessagesTest {
     void aNodeThatWasCutOffItselfCountsOnlyIfAnotherGaveItAQuorum() {
         grants("witness");
         meets(1);
-        held = false;
         meets(1);
-        resume();
+        missed.resumed();
         assertEquals(0, ended);
         missed.excluded(new NodeId("witness"), 10);
-        held = false;
         meets(1);
-        resume();
+        missed.resumed();
         assertEquals(1, ended);
     }
 
     @Test
     void aNodeThatJoinsMeanwhileIsNoWitness() {
         meets(1);
-        held = false;
         size = 4;
         missed.met(new NodeId("new"), new Incarnation(new DiskId(0, 9), 1, 1), 10);
         meets(2);
-        resume();
+        missed.resumed();
         assertEquals(1, ended);
     }
 
@@ -127,9 +108,8 @@ class MissedMessagesTest {
         missed.met(joining, new Incarnation(new DiskId(0, 9), 1, 1), 10);
         meets(1);
         missed.held((node, _) -> !node.equals(joining));
-        held = false;
         meets(1);
-        resume();
+        missed.resumed();
         assertEquals(1, ended);
     }
 
@@ -139,8 +119,7 @@ class MissedMessagesTest {
         meets(1);
         meets(1);
         missed.held((_, _) -> true);
-        held = false;
-        resume();
+        missed.resumed();
         assertEquals(0, ended);
     }
 
@@ -151,9 +130,8 @@ class MissedMessagesTest {
         meets(1);
         missed.excluded(new NodeId("witness"), 10);
         missed.held((_, since) -> renewedAt > since);
-        held = false;
         meets(1);
-        resume();
+        missed.resumed();
         assertEquals(expected, ended);
     }
 
@@ -166,10 +144,33 @@ class MissedMessagesTest {
         grants("witness");
         meets(boot);
         missed.held((_, since) -> renewedAt > since);
-        held = false;
         greets("witness");
-        resume();
+        missed.resumed();
         assertEquals(expected, ended);
+    }
+
+    @Test
+    void aNodeThatWasFirstMetUnderTheLeaseIsNoWitness() {
+        grants("witness");
+        meets(1);
+        witnessIsUp = false;
+        missed.resumed();
+        assertEquals(1, ended);
+    }
+
+    @Test
+    void aNodeThatIsLeftOutOfTheNewLeaseStaysNoWitness() {
+        meets(1);
+        grants("witness");
+        greets("witness");
+        witnessIsUp = false;
+        missed.resumed();
+        assertEquals(0, ended);
+
+        witnessIsUp = true;
+        meets(2);
+        missed.resumed();
+        assertEquals(1, ended);
     }
 
     @Test
@@ -178,9 +179,8 @@ class MissedMessagesTest {
         meets(1);
         missed.held((_, _) -> true);
         missed.excluded(NODE, 10);
-        held = false;
         witnessIsUp = false;
-        resume();
+        missed.resumed();
         assertEquals(1, ended);
     }
 
@@ -192,9 +192,8 @@ class MissedMessagesTest {
             grants("witness" + i);
         }
         meets(1);
-        held = false;
         meets(1);
-        resume();
+        missed.resumed();
         assertEquals(expected, ended);
     }
 }
