@@ -158,8 +158,10 @@ public final class DueWill {
         ShardRouter router = shard.publisher().get();
         // Its copies must go to the same partitions, which only a node in sync can choose.
         boolean partitioned = shard.settings().features().mayRepartition(will.message().topic());
+        // A retry chooses no members, so a new leader must first know the shared groups.
+        boolean choosesNow = partitioned || will.qos() == QoS.EXACTLY_ONCE || routed && !attempted;
         if (router.obstacle(will.message().topic(), will.retain()) != null
-                || (partitioned || will.qos() == QoS.EXACTLY_ONCE) && !router.isInSync()) {
+                || choosesNow && !router.isInSync()) {
             postpone(false);
             return;
         }

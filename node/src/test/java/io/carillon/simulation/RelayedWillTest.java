@@ -1,0 +1,64 @@
+package io.carillon.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.Will;
+import io.carillon.record.ShardHash;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** P7: the next leader finishes a will that was in flight when its client reconnected. */
+class RelayedWillTest {
+    private Testbed bed;
+
+    /** A new leader may be elected before its node has loaded the group's route. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    void aSharedGroupGetsItAfterAllNodesHaveCrashed(long seed) {
+        bed = new Testbed(seed, true, Map.of("cluster.failureTimeout", "40s"), _ -> {});
+        assertTrue(bed.world().passUntil(120_000, bed::isReady));
+        bed.step(1_000);
+        int deviceNode = leaderOf("device");
+        String member =
+                IntStream.range(0, 100)
+                        .mapToObj(i -> "member" + i)
+                        .filter(id -> leaderOf(id) != deviceNode)
+                        .findFirst()
+                        .orElseThrow();
+        member(member).subscribe("$share/g/t");
+        device(deviceNode);
+        bed.cut(deviceNode, leaderOf(member));
+        ScriptedDevice next =
+                new ScriptedDevice(bed.world(), bed.machine(deviceNode), "device", true, 0, 10);
+        bed.step(4_500);
+        assertTrue(next.connected);
+
+        IntStream.range(0, bed.size()).forEach(node -> bed.machine(node).crash());
+        IntStream.range(0, bed.size()).forEach(bed::crash);
+        IntStream.range(0, bed.size()).forEach(bed::restart);
+        assertTrue(bed.world().passUntil(120_000, bed::isReady));
+        bed.step(3_000);
+        assertEquals(List.of(0), member(member).numbers);
+    }
+
+    private int leaderOf(String clientId) {
+        return bed.leaderOf(ShardHash.shardOf(clientId, Testbed.SHARDS));
+    }
+
+    private ScriptedDevice member(String id) {
+        return new ScriptedDevice(bed.world(), bed.machine(leaderOf(id)), id, false, 0, 10);
+    }
+
+    private void device(int node) {
+        Message offline = Message.of(Topic.of("t"), new byte[4]);
+        Will will = new Will(offline, QoS.AT_LEAST_ONCE, false, 0, -1);
+        new ScriptedDevice(bed.world(), bed.machine(node), "device", true, 0, 10, will);
+    }
+}
