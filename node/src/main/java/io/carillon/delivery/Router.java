@@ -102,6 +102,11 @@ public final class Router implements MessageRouter, ShardRouter {
         return routeInOrder(publication, match, SharedSelection.NONE, receipt);
     }
 
+    /** Routes a QoS 0 message that has waited, to those that match by now. */
+    public void publish(Publication publication) {
+        routeInOrder(publication, null, SharedSelection.NONE, null);
+    }
+
     private @Nullable PublishOutcome routeInOrder(
             Publication publication,
             @Nullable Match known,

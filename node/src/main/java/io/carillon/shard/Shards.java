@@ -401,7 +401,7 @@ public final class Shards implements SessionOwner, RetainedSource {
 
     /** Any thread. */
     public void publish(WillCopy will) {
-        shards[0].router().relay(will);
+        will.publish(shards[0].router());
     }
 
     /** Sets or clears the retained message of the publication's topic. */

@@ -35,11 +35,6 @@ public interface ShardRouter {
      */
     void publish(Publication publication, SharedSelection selection, Receipt receipt);
 
-    /** Routes a will ahead of all that is published here afterwards. Any thread. */
-    default void relay(WillCopy will) {
-        will.publish(this);
-    }
-
     /** Whether this node knows all subscriptions, so a choice made now is complete. Any thread. */
     default boolean isInSync() {
         return true;

@@ -19,6 +19,7 @@ import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.node.cluster.lease.PublishGate;
+import io.carillon.record.PublishSequence;
 import io.carillon.record.SelectedMember;
 import io.carillon.session.OutcomeCodes;
 import io.carillon.session.PublishOutcome;
@@ -26,7 +27,6 @@ import io.carillon.shard.api.DeliveryLoop;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.SharedSelection;
-import io.carillon.shard.api.WillCopy;
 import io.carillon.stream.StreamSpec;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Subscriber;
@@ -151,16 +151,21 @@ class PublishGateTest {
         assertEquals(List.of("a"), handedOut);
     }
 
-    /** Receivers keep only the first copy. */
     @Test
-    void aRelayedWillPrecedesMessagesThatWaitAndThoseThatDoNot() {
-        Publication will = publication(message("will"), QoS.AT_MOST_ONCE);
-        publishGate.relay(new WillCopy(will, List.of(), false));
+    void qos0MessagesWaitOnlyBehindTheWillOfTheirOwnClient() {
+        will("another", "other will");
         publish("a", QoS.AT_MOST_ONCE);
-        publish("b", QoS.AT_LEAST_ONCE);
-        assertEquals(List.of("will", "a"), handedOut);
+        will("publisher", "will");
+        publish("b", QoS.AT_MOST_ONCE);
+        loop.runUntilIdle();
+        assertEquals(List.of("a"), handedOut);
         hold();
-        assertEquals(List.of("will", "a", "will", "b"), handedOut);
+        assertEquals(List.of("a", "other will", "will", "b"), handedOut);
+
+        clock.advanceMillis(6_000);
+        publish("c", QoS.AT_LEAST_ONCE);
+        publish("d", QoS.AT_MOST_ONCE);
+        assertEquals("d", handedOut.getLast());
     }
 
     @Test
@@ -289,6 +294,21 @@ class PublishGateTest {
                                 : null);
         ReasonCode outcome = known == null ? null : OutcomeCodes.peer(known);
         assertTrue(outcome == null || outcome == ReasonCode.SUCCESS);
+    }
+
+    private void will(String clientId, String text) {
+        PublishSequence sequence = new PublishSequence(-1, 1, true);
+        publishGate.publish(
+                new Publication(
+                        message(text),
+                        QoS.AT_MOST_ONCE,
+                        false,
+                        clientId,
+                        0,
+                        sequence,
+                        null,
+                        Publication.Source.WILL),
+                _ -> {});
     }
 
     private void fromShard(String text) {

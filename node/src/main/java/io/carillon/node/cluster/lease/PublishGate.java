@@ -16,11 +16,12 @@ import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.SharedSelection;
-import io.carillon.shard.api.WillCopy;
 import io.carillon.topic.Match;
 import java.util.ArrayDeque;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Lets through what is published here while this node holds its lease: then it knows all
  * subscriptions that were answered anywhere. Else what somebody waits for is held back, in its
  * order, and is matched when it goes, unless that stands no more by then; what nobody waits for
- * goes by what is known.
+ * goes by what is known, unless its client's will is held.
  */
 @AnyThread
 public final class PublishGate implements ShardRouter, MessageRouter {
@@ -46,11 +47,14 @@ public final class PublishGate implements ShardRouter, MessageRouter {
     /** Those that are held or on their way to it: nothing overtakes them. */
     private final AtomicInteger behind = new AtomicInteger();
 
+    /** The same for each client, counted from its will on. */
+    private final Map<String, Integer> behindWill = new ConcurrentHashMap<>();
+
     // On the loop.
     private final Queue<Held> waiting = new ArrayDeque<>();
     private final AtomicLong waitingBytes = new AtomicLong();
 
-    private record Held(Runnable task, Receipt receipt, int bytes) {}
+    private record Held(Runnable task, Receipt receipt, int bytes, @Nullable String willOf) {}
 
     /**
      * Lets nothing through before {@link #setLease}.
@@ -77,13 +81,18 @@ public final class PublishGate implements ShardRouter, MessageRouter {
             // Else it may have been published elsewhere since, by another leader or over a newer
             // connection: nobody gets it from here.
             boolean stands = first.receipt().isCurrent();
-            pass(stands ? first.task() : () -> first.receipt().done(NOT_LEADER));
+            pass(first, stands ? first.task() : () -> first.receipt().done(NOT_LEADER));
         }
     }
 
     @Override
     public @Nullable PublishOutcome publish(
             Publication publication, Match match, @Nullable Receipt receipt) {
+        if (receipt == null && followsHeldWill(publication)) {
+            Runnable task = () -> router.publish(publication);
+            hold(publication, publication.publisherId(), task, _ -> task.run());
+            return null;
+        }
         if (receipt == null || isFree()) {
             return router.publish(
                     publication, match, receipt == null ? null : watched(publication, receipt));
@@ -134,16 +143,6 @@ public final class PublishGate implements ShardRouter, MessageRouter {
             router.retry(publication, selection, receipt);
         } else {
             hold(publication, () -> router.retry(publication, selection, receipt), receipt);
-        }
-    }
-
-    /** QoS 0 messages don't wait, so a copy goes ahead of them by what is known. */
-    @Override
-    public void relay(WillCopy will) {
-        boolean free = isFree();
-        will.publish(router);
-        if (!free) {
-            will.publish(this);
         }
     }
 
@@ -212,6 +211,11 @@ public final class PublishGate implements ShardRouter, MessageRouter {
                 });
     }
 
+    private boolean followsHeldWill(Publication publication) {
+        String client = publication.publisherId();
+        return behind.get() > 0 && client != null && behindWill.containsKey(client);
+    }
+
     private boolean isFree() {
         return behind.get() == 0 && isHeld();
     }
@@ -222,26 +226,37 @@ public final class PublishGate implements ShardRouter, MessageRouter {
     }
 
     private void hold(Publication publication, Runnable task, Receipt receipt) {
+        hold(publication, publication.willOf(), task, receipt);
+    }
+
+    private void hold(
+            Publication publication, @Nullable String willOf, Runnable task, Receipt receipt) {
         behind.incrementAndGet();
-        int bytes = OVERHEAD_BYTES + publication.message().bytes();
+        if (willOf != null) {
+            behindWill.merge(willOf, 1, Integer::sum);
+        }
+        Held held = new Held(task, receipt, OVERHEAD_BYTES + publication.message().bytes(), willOf);
         loop.execute(
                 () -> {
                     if (waiting.isEmpty() && isHeld()) {
-                        pass(task);
+                        pass(held, task);
                     } else if (publication.sequence() != null
-                            || waitingBytes.get() + bytes <= bytesMax) {
-                        waiting.add(new Held(task, receipt, bytes));
-                        waitingBytes.addAndGet(bytes);
+                            || waitingBytes.get() + held.bytes() <= bytesMax) {
+                        waiting.add(held);
+                        waitingBytes.addAndGet(held.bytes());
                     } else {
-                        pass(() -> receipt.done(OUT_OF_SYNC));
+                        pass(held, () -> receipt.done(OUT_OF_SYNC));
                     }
                 });
     }
 
-    private void pass(Runnable task) {
+    private void pass(Held held, Runnable task) {
         try {
             task.run();
         } finally {
+            if (held.willOf() != null) {
+                behindWill.computeIfPresent(held.willOf(), (_, n) -> n > 1 ? n - 1 : null);
+            }
             behind.decrementAndGet();
         }
     }

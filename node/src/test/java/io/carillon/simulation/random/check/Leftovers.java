@@ -49,7 +49,7 @@ final class Leftovers {
             PartitionOrder heldBytes publishers waiting
             PendingCommits publicationsWaiting
             PendingRetained waiting
-            PublishGate behind waiting waitingBytes
+            PublishGate behind behindWill waiting waitingBytes
             PublisherBrake held
             QueueMemory queuedBytes queues references usedBytes
             QueueTail bytes entries
