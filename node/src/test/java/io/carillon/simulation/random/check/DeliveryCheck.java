@@ -177,7 +177,7 @@ public final class DeliveryCheck {
         boolean unfenced =
                 resent
                         && message.qos == QoS.AT_LEAST_ONCE
-                        && message.sentAt < run.retransmissionsOrderedFrom
+                        && message.sentAt < run.level5From
                         && !run.settings.rejectsByClosing(message.version);
         boolean mayBeRejected =
                 (unfinalized || unfenced)

@@ -159,8 +159,7 @@ final class Operations {
                 .thenRun(
                         () -> {
                             finalized = true;
-                            run.retransmissionsOrderedFrom =
-                                    Math.min(run.retransmissionsOrderedFrom, run.now() + 20_000);
+                            run.level5From = Math.min(run.level5From, run.now() + 20_000);
                             run.resendsOrderedFrom =
                                     Math.min(run.resendsOrderedFrom, run.now() + 20_000);
                             run.fullGuaranteesFrom =

@@ -83,8 +83,8 @@ public final class RunContext {
     /** A cluster keeps rejected messages in order from feature level 4 on. */
     public long resendsOrderedFrom;
 
-    /** The same for MQTT 5.0 clients that have missed a rejection. */
-    public long retransmissionsOrderedFrom;
+    /** The same for MQTT 5.0 clients that have missed a rejection; and wills are relayed. */
+    public long level5From;
 
     public RunContext(Plan plan, boolean traced) {
         this.plan = plan;
@@ -94,7 +94,7 @@ public final class RunContext {
         settings = new Settings(plan);
         trace = new Trace(world, traced);
         fullGuaranteesFrom = plan.featureLevel() >= 3 ? 0 : NEVER;
-        retransmissionsOrderedFrom = plan.featureLevel() >= 5 || plan.nodes() == 1 ? 0 : NEVER;
+        level5From = plan.featureLevel() >= 5 || plan.nodes() == 1 ? 0 : NEVER;
         resendsOrderedFrom = plan.featureLevel() >= 4 || plan.nodes() == 1 ? 0 : NEVER;
         if (traced) {
             world.onLog(trace::add);

@@ -164,7 +164,13 @@ public final class DeviceStatus implements Workload {
             boolean arrivedLast =
                     !connection.wasAccepted()
                             && inbox.of(connection.will).getFirst().at >= next.endedAt;
+            // Only a relayed will keeps its place if the next leader publishes it.
+            boolean unrelayed =
+                    birth.sentAt < run.level5From
+                            && !run.health.wereAllShardsSteady(
+                                    birth.sentAt, inbox.of(connection.will).getFirst().at);
             findings.owe(Obligation.WILL_ORDER)
+                    .unless(unrelayed, Excuse.FEATURE_LEVEL)
                     .unless(arrivedLast, Excuse.RACE)
                     .require(
                             position(connection.will) < position(birth),

@@ -289,7 +289,7 @@ public final class Retained implements Workload {
                                                             each.qos == QoS.EXACTLY_ONCE
                                                                     && each.transmissions > 1
                                                                     && each.acknowledgedAt
-                                                                            < run.retransmissionsOrderedFrom),
+                                                                            < run.level5From),
                             Excuse.FEATURE_LEVEL)
                     .require(
                             value.equals(stored.getFirst()),
