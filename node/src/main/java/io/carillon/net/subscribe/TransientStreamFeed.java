@@ -21,9 +21,14 @@ import java.util.concurrent.TimeUnit;
 
 /** Feeds streams into a clean session, as fast as its client reads. */
 record TransientStreamFeed(
-        ClientConnection connection, Broker broker, TransientSubscriber subscriber)
+        ClientConnection connection, Broker broker, TransientSubscriber subscriber, LeaseGate gate)
         implements ReaderSession {
     private static final int QUEUED_BYTES_MAX = 4 << 10;
+
+    TransientStreamFeed(
+            ClientConnection connection, Broker broker, TransientSubscriber subscriber) {
+        this(connection, broker, subscriber, new LeaseGate(connection, broker.sessions()));
+    }
 
     @Override
     public String clientId() {
@@ -37,7 +42,8 @@ record TransientStreamFeed(
 
     @Override
     public void post(Runnable task) {
-        connection.deliveryLoop().post(() -> run(task));
+        boolean leased = broker.sessions().holdsLease();
+        connection.deliveryLoop().post(() -> gate.pass(() -> run(task), leased));
     }
 
     private void run(Runnable task) {

@@ -53,7 +53,7 @@ final class WorkerLink implements ClientChannel {
     private final Subscription subscription;
     private final String workerId;
     private final int[] identifiers;
-    private final JobGate gate;
+    private final LeaseGate gate;
     private final List<Packet> reports = new ArrayList<>();
     private final RecallMarker recallMarker = new RecallMarker();
 
@@ -180,7 +180,7 @@ final class WorkerLink implements ClientChannel {
         this.broker = broker;
         this.subscriber = subscriber;
         this.worker = worker;
-        this.gate = new JobGate(connection, broker.sessions(), this::receive);
+        this.gate = new LeaseGate(connection, broker.sessions());
         this.subscription = worker.subscription();
         this.workerId = queue.partitions().get(partition).workerId();
         this.config = queue.config();
@@ -414,7 +414,7 @@ final class WorkerLink implements ClientChannel {
     @Override
     public void send(List<Packet> packets) {
         boolean leased = broker.sessions().holdsLease();
-        post(() -> gate.pass(packets, leased));
+        post(() -> gate.pass(() -> packets.forEach(this::receive), leased));
     }
 
     private void receive(Packet packet) {

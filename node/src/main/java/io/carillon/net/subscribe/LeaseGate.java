@@ -1,44 +1,39 @@
 package io.carillon.net.subscribe;
 
 import io.carillon.loop.OnEventLoop;
-import io.carillon.mqtt.packet.Packet;
 import io.carillon.net.connection.ClientConnection;
 import io.carillon.shard.api.SessionOwner;
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
- * Holds a leader's jobs while this node has no lease. The worker may have been taken over on
- * another node, which the queue's leader does not know. Bounded by the worker's window.
+ * Holds jobs or stream pages while this node has no lease. The client may have been taken over on
+ * another node, which their sender does not know. Bounded by the client's window and readers.
  */
 @OnEventLoop
-final class JobGate {
+final class LeaseGate {
     private static final long POLL_MILLIS = 50;
 
     private final ClientConnection connection;
     private final SessionOwner sessions;
-    private final Consumer<Packet> receiver;
-    private final Queue<Packet> held = new ArrayDeque<>(0);
+    private final Queue<Runnable> held = new ArrayDeque<>(0);
     private boolean polling;
 
-    JobGate(ClientConnection connection, SessionOwner sessions, Consumer<Packet> receiver) {
+    LeaseGate(ClientConnection connection, SessionOwner sessions) {
         this.connection = connection;
         this.sessions = sessions;
-        this.receiver = receiver;
     }
 
     /**
      * @param leased whether the node had its lease before this call was posted
      */
-    void pass(List<Packet> packets, boolean leased) {
+    void pass(Runnable delivery, boolean leased) {
         if (leased && !polling) {
-            packets.forEach(receiver);
+            delivery.run();
             return;
         }
-        held.addAll(packets);
+        held.add(delivery);
         if (!polling) {
             polling = true;
             poll();
@@ -66,7 +61,7 @@ final class JobGate {
     private void release() {
         polling = false;
         while (!held.isEmpty()) {
-            receiver.accept(held.remove());
+            held.remove().run();
         }
     }
 }

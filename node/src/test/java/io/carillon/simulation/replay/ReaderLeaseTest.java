@@ -1,0 +1,32 @@
+package io.carillon.simulation.replay;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** P2: a node without its lease does not know whether its readers were taken over. */
+final class ReaderLeaseTest {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aCleanSessionGetsNoPageWhileItsNodeHasNoLease(int node) {
+        ReplayBench bench = new ReplayBench(true);
+        SimReader reader = bench.reader(false).connect(node);
+        reader.subscribe("$stream/s/d/#", null);
+        for (int other : List.of(0, 3 - node)) {
+            bench.nodes.cut(node, other);
+            bench.nodes.cut(other, node);
+        }
+        bench.run(4_000);
+        bench.publish(14);
+
+        // It reaches the leaders on node 0 again while its node still waits for the lease.
+        bench.nodes.heal();
+        bench.nodes.cut(node, 3 - node);
+        bench.run(1_500);
+        assertFalse(bench.nodes.machine(node).isReady());
+        assertEquals(List.of(), reader.received);
+    }
+}
