@@ -184,7 +184,7 @@ public final class PartitionOrder {
         Receipt receipt = first.receipt();
         // A former leader's message is published again by the next one. A closed connection's may
         // not be, and receivers drop it if a newer connection has overtaken it.
-        if (receipt != null && !receipt.failsFast() && !receipt.isCurrent()) {
+        if (receipt != null && isOfFormerLeader(receipt)) {
             receipt.done(NotLeader.NOT_LEADER);
             return true;
         }
@@ -204,6 +204,10 @@ public final class PartitionOrder {
             receipt.done(outcome);
         }
         return true;
+    }
+
+    private static boolean isOfFormerLeader(Receipt receipt) {
+        return !receipt.failsFast() && !receipt.isCurrent();
     }
 
     private @Nullable PublishOutcome send(
@@ -313,7 +317,8 @@ public final class PartitionOrder {
         /** Some receivers may have stored it. Endless retries must not keep partitions waiting. */
         private void reject(PublishOutcome outcome) {
             PublishAttempt attempt = publication.attempt();
-            if (attempt != null) {
+            // The publisher does not hear of a former leader's outcome, so its attempt goes on.
+            if (attempt != null && !(outcome == NotLeader.NOT_LEADER && isOfFormerLeader(whole))) {
                 rejected.add(publication, attempt, routes);
             }
             PublishSequence sequence = publication.sequence();

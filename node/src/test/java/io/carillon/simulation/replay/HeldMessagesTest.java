@@ -13,6 +13,7 @@ import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.node.Core;
+import io.carillon.session.PublishAttempt;
 import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.PartitionLayouts;
 import io.carillon.shard.api.Publication;
@@ -22,6 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Messages for an added partition that is not yet known to be in use on all nodes. */
 final class HeldMessagesTest {
@@ -103,6 +106,33 @@ final class HeldMessagesTest {
                     loop.advanceMillis(20);
                     return routed.size() == 1;
                 });
+    }
+
+    /** The next leader routes that message again, and its publisher hears of no rejection. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFormerLeadersOutcomeDoesNotFailThePublishersAttempt(boolean byClient) {
+        Publication publication = publication(QoS.EXACTLY_ONCE).in(new PublishAttempt(1, 0));
+        List<Receipt> inFlight = new ArrayList<>();
+        PartitionOrder.Route route =
+                (message, _, receipt) -> {
+                    routed.add(message);
+                    inFlight.add(receipt);
+                    return null;
+                };
+        SharedSelection none = SharedSelection.NONE;
+        order.submit(publication, none, beforeGrowth, abandoned(byClient), route, route);
+        inFlight.getFirst().done(PublishOutcome.NotLeader.NOT_LEADER);
+
+        PartitionChoice grown = partitioner.choose(publication, none);
+        order.submit(publication, none, grown, _ -> {}, route, route);
+        bench.await(
+                () -> {
+                    loop.runUntilIdle();
+                    loop.advanceMillis(20);
+                    return routed.size() == 2;
+                });
+        assertEquals(byClient, routed.getLast().attempt().hasFailed());
     }
 
     private static Publication publication(QoS qos) {
