@@ -111,11 +111,13 @@ public record ConnectionCheck(RunContext run, Findings findings, Client client) 
             return;
         }
         long waitedFrom =
-                connection.requests.stream()
-                        .filter(each -> each.answeredAt == NEVER)
-                        .mapToLong(each -> each.sentAt)
-                        .min()
-                        .orElse(connection.wasAccepted() ? end : connection.openedAt);
+                connection.wasAccepted()
+                        ? connection.requests.stream()
+                                .filter(each -> each.answeredAt == NEVER)
+                                .mapToLong(each -> each.sentAt)
+                                .min()
+                                .orElse(end)
+                        : connection.openedAt;
         // The client's or the broker's configured timeout may be shorter than a failover.
         boolean timedOut = connection.end == End.TIMEOUT || end - waitedFrom > 2_500;
         long from =

@@ -140,6 +140,7 @@ record SubscriberCheck(
                 run.settings.pacesByAcknowledgements()
                                 || followsUnsentWill(message, connection)
                                 || followsUnsentRetained(message)
+                                || followsUnsentDeletion(message, connection)
                         ? connection.deadlines.deliveredBy(acceptedBy)
                         : connection.deadlines.after(acceptedBy, Deadlines.DELIVERY_MILLIS / 2);
 
@@ -189,6 +190,19 @@ record SubscriberCheck(
                                                 && each.message.topic.equals(message.topic)
                                                 && each.message.sentAt <= message.sentAt
                                                 && each.at > message.sentAt);
+    }
+
+    /** An empty message has no number, so the inbox does not know when it arrived. */
+    private boolean followsUnsentDeletion(Published message, Connection connection) {
+        return message.retain
+                && run.retainedWrites.getOrDefault(message.topic, List.of()).stream()
+                        .anyMatch(
+                                each ->
+                                        each.payloadBytes == 0
+                                                && each.qos.acknowledged()
+                                                && each.sentAt <= message.sentAt
+                                                && connection.deadlines.deliveredBy(each.sentAt)
+                                                        > message.sentAt);
     }
 
     private boolean followsUnsentWill(Published message, Connection connection) {

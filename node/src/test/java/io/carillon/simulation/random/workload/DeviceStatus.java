@@ -164,13 +164,8 @@ public final class DeviceStatus implements Workload {
             boolean arrivedLast =
                     !connection.wasAccepted()
                             && inbox.of(connection.will).getFirst().at >= next.endedAt;
-            // Only a relayed will keeps its place if the next leader publishes it.
-            boolean unrelayed =
-                    birth.sentAt < run.level5From
-                            && !run.health.wereAllShardsSteady(
-                                    birth.sentAt, inbox.of(connection.will).getFirst().at);
             findings.owe(Obligation.WILL_ORDER)
-                    .unless(unrelayed, Excuse.FEATURE_LEVEL)
+                    .unless(isUnrelayed(connection.will, birth), Excuse.FEATURE_LEVEL)
                     .unless(arrivedLast, Excuse.RACE)
                     .require(
                             position(connection.will) < position(birth),
@@ -182,6 +177,16 @@ public final class DeviceStatus implements Workload {
                             "of",
                             next);
         }
+    }
+
+    /** Only a relayed will stays ahead of the next connection's messages if leaders change. */
+    private boolean isUnrelayed(Published will, Published birth) {
+        long arrivedAt = dashboard.session().inbox.arrivalOf(will);
+        return birth.sentAt < run.level5From
+                && !births.containsValue(will)
+                && arrivedAt != NEVER
+                && arrivedAt >= birth.sentAt
+                && !run.health.wereAllShardsSteady(birth.sentAt, arrivedAt);
     }
 
     private int position(Published message) {
@@ -206,6 +211,9 @@ public final class DeviceStatus implements Workload {
                         .reduce((_, later) -> later)
                         .orElse(null);
         findings.owe(Obligation.LAST_VALUE)
+                .unless(
+                        status != null && !status.equals(last.will) && isUnrelayed(status, birth),
+                        Excuse.FEATURE_LEVEL)
                 .unless(
                         !birth.qos.acknowledged()
                                 && !run.health
