@@ -19,13 +19,14 @@ final class ReaderLeaseTest {
             bench.nodes.cut(node, other);
             bench.nodes.cut(other, node);
         }
-        bench.run(4_000);
-        bench.publish(14);
+        bench.run(1_500);
 
-        // It reaches the leaders on node 0 again while its node still waits for the lease.
+        // Its node reaches the leaders on node 0 again, but loses the lease.
         bench.nodes.heal();
         bench.nodes.cut(node, 3 - node);
-        bench.run(1_500);
+        bench.await(() -> !bench.nodes.machine(node).isReady());
+        bench.publish(14);
+        bench.run(300);
         assertFalse(bench.nodes.machine(node).isReady());
         assertEquals(List.of(), reader.received);
     }
