@@ -34,6 +34,9 @@ final class CloseProbe {
 
         long roundTripMillis();
 
+        /** {@link Long#MAX_VALUE} if the broker does not time out. */
+        long keepAliveMillis();
+
         /** Holds back all further output. Returns how many bytes the task has written. */
         int withhold(Runnable write);
 
@@ -115,7 +118,9 @@ final class CloseProbe {
             stage = Stage.CONTROL;
             return;
         }
-        windowMillis = Math.max(wire.roundTripMillis(), reactionMillis) * 3 / 2 + SLACK_MILLIS;
+        // Pings wait behind the header, and the broker's timeout would look like a reaction to it.
+        long reaction = Math.min(reactionMillis, wire.keepAliveMillis() / 5);
+        windowMillis = Math.max(wire.roundTripMillis(), reaction) * 3 / 2 + SLACK_MILLIS;
         // It varies, or a link that always lasts equally long could look like a broker.
         int windows = blamesBroker() ? 1 : 1 + probes++ % 3;
         stage = Stage.IDLE;

@@ -99,6 +99,7 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
     private boolean timedOut;
     private boolean midPacket;
     private long connectMillis;
+    private long keepAliveMillis = Long.MAX_VALUE;
     private long roundTripMillis;
     private StallAllowance stalls = new StallAllowance();
     private long pingMillis;
@@ -147,6 +148,11 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
     @Override
     public long roundTripMillis() {
         return roundTripMillis;
+    }
+
+    @Override
+    public long keepAliveMillis() {
+        return keepAliveMillis;
     }
 
     ByteWindow window() {
@@ -292,6 +298,7 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
     void keepAlive(int seconds, StallAllowance known, ToLongFunction<Channel> undeliveredBytes) {
         stalls = known;
         if (context != null && !closed && seconds > 0) {
+            keepAliveMillis = 1_000L * seconds;
             Channel channel = context.channel();
             Runnable tick = () -> tick(seconds, undeliveredBytes.applyAsLong(channel));
             // Ticks are counted, so that a pause of this process is not the link's silence.

@@ -68,6 +68,27 @@ final class BadLinkTest {
         sites.awaitAt(sites.backend, 30, sent);
     }
 
+    /** The broker's keep-alive timeout would look like its reaction to the message's header. */
+    @Test
+    void aProbeAfterLateClosesDoesNotOutlastTheKeepAlive() {
+        sites.edge.set("bridges.b.keepAlive", "5s");
+        sites.link.shape(100, 8_000);
+        sites.start("3.1.1");
+        List<Published> sent = sites.publish("up/a", 1, 1, 200_000);
+        sent.addAll(sites.publish("up/a", 1, 5, 100));
+        for (int upMillis : List.of(1_000, 1_000, 1_000, 4_000, 14_000)) {
+            sites.world.pass(upMillis);
+            int connections = sites.link.connections();
+            if (upMillis == 14_000) {
+                sites.link.shape(1, 0);
+            }
+            sites.link.cut(0);
+            sites.await(10, () -> sites.link.connections() > connections);
+        }
+        sites.awaitAt(sites.backend, 30, sent);
+        assertEquals(0, sites.deadLetters());
+    }
+
     @ParameterizedTest
     @CsvSource({"5, 50000", "3.1.1, 50000", "3.1.1, 5000", "3.1.1, 1000000"})
     void aLinkThatAlwaysBreaksWithinAMessageMakesNoDeadLetter(String protocol, int rate) {
