@@ -175,7 +175,13 @@ final class Inbound {
                 && !message.retain
                 && !options.mayBeDenied
                 && !options.mayBeDisconnected) {
-            long firstAt = client.session().inbox.arrivalOf(message);
+            // A bridge may have repeated the message, and each copy has its own place.
+            long firstAt =
+                    client.session().inbox.of(message).stream()
+                            .filter(each -> each.packet.packetId() == publish.packetId())
+                            .mapToLong(each -> each.at)
+                            .min()
+                            .orElseThrow();
             if (firstAt < lastResentAt
                     && client.filters.stream().noneMatch(each -> each.text.startsWith("$"))) {
                 run.findings.report(
