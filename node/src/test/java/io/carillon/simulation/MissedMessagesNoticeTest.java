@@ -39,12 +39,7 @@ class MissedMessagesNoticeTest {
     @ParameterizedTest
     @ValueSource(ints = {1_000, 2_700})
     void aSubscriberIsDisconnectedAlthoughOneOfTheOtherNodesHangs(int overlapMillis) {
-        bed = new Testbed(1, true, Map.of(), _ -> {});
-        assertTrue(bed.world().passUntil(60_000, bed::isReady));
-        bed.step(1_000);
-        ScriptedDevice subscriber =
-                new ScriptedDevice(bed.world(), bed.machine(2), "subscriber", true, 0, 0)
-                        .subscribe();
+        ScriptedDevice subscriber = startClusterAndSubscribe(2);
         bed.machine(2).pause(10_000);
         // Without a quorum meanwhile, the others give the node up and report no exclusion.
         bed.cut(0, 1);
@@ -65,12 +60,7 @@ class MissedMessagesNoticeTest {
     @CsvSource({"2100, false", "2100, true", "2200, false", "2200, true"})
     void aSubscriberIsDisconnectedAlthoughTheGrantorReturnsUnderTheOldLease(
             int cutMillis, boolean restarts) {
-        bed = new Testbed(1, true, Map.of(), _ -> {});
-        assertTrue(bed.world().passUntil(60_000, bed::isReady));
-        bed.step(1_000);
-        ScriptedDevice subscriber =
-                new ScriptedDevice(bed.world(), bed.machine(2), "subscriber", true, 0, 0)
-                        .subscribe();
+        ScriptedDevice subscriber = startClusterAndSubscribe(2);
         ScriptedDevice publisher =
                 new ScriptedDevice(bed.world(), bed.machine(1), "publisher", true, 0, 0);
         isolate(2, 0);
@@ -92,6 +82,14 @@ class MissedMessagesNoticeTest {
         bed.step(5_000);
         assertFalse(subscriber.numbers.containsAll(publisher.acknowledged), "nothing was missed");
         assertFalse(subscriber.socket.isOpenAtServer());
+    }
+
+    private ScriptedDevice startClusterAndSubscribe(int node) {
+        bed = new Testbed(1, true, Map.of(), _ -> {});
+        assertTrue(bed.world().passUntil(60_000, bed::isReady));
+        bed.step(1_000);
+        return new ScriptedDevice(bed.world(), bed.machine(node), "subscriber", true, 0, 0)
+                .subscribe();
     }
 
     private void isolate(int node, int from) {

@@ -26,7 +26,7 @@ public final class MissedMessages {
     /** The starts that have granted this node's lease. Only they report that they left it out. */
     private final Map<NodeId, Incarnation> grantors = new HashMap<>();
 
-    /** When a node came: new, restarted, or after it gave this one up. It has reported nothing. */
+    /** When each node joined, restarted or reconnected. It reported no exclusion before that. */
     private final Map<NodeId, Long> returns = new HashMap<>();
 
     /** When each node reported an exclusion. */
@@ -77,7 +77,7 @@ public final class MissedMessages {
         if (mayHaveBeenPassed()) {
             disconnect.run();
         }
-        // Whoever is left out of the new lease may not have taken this node back yet.
+        // A node outside the new view may still consider this one down, and report no exclusion.
         reports.forEach(returns::putIfAbsent);
         reports.clear();
         met.forEach(
