@@ -40,6 +40,9 @@ final class LeaderSinks {
     private final Attachments attachments;
     private final ClientCommands commands;
 
+    /** Enrolments that wait for other nodes to confirm their routes. */
+    private final List<CompletableFuture<SinkSession>> enrolments = new ArrayList<>();
+
     LeaderSinks(
             ShardContext shard,
             Sessions sessions,
@@ -133,8 +136,15 @@ final class LeaderSinks {
                 session,
                 new SessionCommand.Packets(
                         List.of(new Unsubscribe(1, stale, UserProperties.NONE))));
+        enrolments.removeIf(CompletableFuture::isDone);
+        enrolments.add(done);
         shard.routeAnnouncer()
                 .await(shard.number(), () -> shard.later(() -> whenDurable(shard, now, done)));
+    }
+
+    /** The tasks of this leadership no longer run, so they cannot complete an enrolment. */
+    void end() {
+        enrolments.forEach(each -> each.completeExceptionally(new NotLeader(shard.number())));
     }
 
     /** Deletes the queue of a sink or bridge and its dead letters in one record. */

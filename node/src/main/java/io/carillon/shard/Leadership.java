@@ -85,6 +85,7 @@ final class Leadership {
     private final DelayedMessages delayed;
     private final ShardStreams streams;
     private final ReaderPositions readers;
+    private final LeaderSinks sinks;
 
     private @Nullable Iterator<Client> unloading;
 
@@ -126,6 +127,7 @@ final class Leadership {
         this.workQueues =
                 new WorkQueues(
                         context, sessions, attachments::nextAttachment, scheduler::resumeReplay);
+        this.sinks = new LeaderSinks(context, sessions, attachments, commands);
         this.loader = new SessionLoader(context, sessions);
         this.recovery = new SessionRecovery(context, sessions, rollCall, presence);
 
@@ -260,7 +262,7 @@ final class Leadership {
 
     /** The sinks' side. */
     LeaderSinks sinks() {
-        return new LeaderSinks(context, sessions, attachments, commands);
+        return sinks;
     }
 
     LeaderDeadLetters deadLetters() {
@@ -294,7 +296,7 @@ final class Leadership {
             retaining.tick();
             deduplication.tick();
             workQueues.tick();
-            sinks().tick();
+            sinks.tick();
             outbox.tick();
             fillOutbox();
             messageExpiry.tick();

@@ -1,9 +1,15 @@
 package io.carillon.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
+import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.shard.NotLeader;
 import io.carillon.shard.SinkQueues;
 import io.carillon.shard.api.SinkSession;
@@ -38,6 +44,26 @@ final class SinkLeadershipTest {
 
         assertInstanceOf(NotLeader.class, finished(ofPump.read(SINK, 0, 1, 1)).exceptionNow());
         assertEquals(List.of(), finished(queues.inOneLeadership().read(SINK, 0, 1, 1)).resultNow());
+    }
+
+    /** Without a response, the sink would stand still until its call times out. */
+    @Test
+    void anEnrolmentFailsWhenItsLeadershipEnds() {
+        assertTrue(bed.world().passUntil(30_000, bed::isReady));
+        int leader = bed.leaderOf(0);
+        int successor = (leader + 1) % bed.size();
+        bed.cut(leader, (leader + 2) % bed.size()); // so the new routes stay unconfirmed
+        SubscriptionOptions options =
+                new SubscriptionOptions(QoS.EXACTLY_ONCE, false, true, RetainHandling.IF_NEW);
+        CompletableFuture<SinkSession> enrolment =
+                new SinkQueues(Objects.requireNonNull(bed.node(leader)).shards())
+                        .enrol(SINK, List.of(new Subscription(TopicFilter.of("a/#"), options, 0)));
+        bed.step(100);
+        assertFalse(enrolment.isDone());
+
+        bed.transfer(0, successor);
+
+        assertInstanceOf(NotLeader.class, finished(enrolment).exceptionNow());
     }
 
     private <T> CompletableFuture<T> finished(CompletableFuture<T> call) {
