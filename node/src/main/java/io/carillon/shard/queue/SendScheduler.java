@@ -142,7 +142,9 @@ public final class SendScheduler {
         boolean lost =
                 (e instanceof ShardStopped || e instanceof StorageException)
                         && shard.journal().isLost();
-        LOG.error("shard {} can't send to {}", shard.number(), client.id, e);
+        if (!(e instanceof ShardStopped)) { // the shard has logged why it stopped
+            LOG.error("shard {} can't send to {}", shard.number(), client.id, e);
+        }
         ClientChannel channel = client.channel;
         if (channel != null && !lost) {
             channel.close(
