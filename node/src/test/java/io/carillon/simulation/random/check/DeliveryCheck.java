@@ -116,6 +116,7 @@ public final class DeliveryCheck {
                                             || mayRepeatAfterFault(first)),
                             Excuse.LEADER_CHANGE)
                     .unless(mayBeStranded(message, last.at), Excuse.BEFORE_CONNACK)
+                    .degradesIf(isRepeatedState(copies), Degradation.RETAINED_QOS0_REPEATED)
                     .require(
                             copies.size() <= allowed,
                             receiver,
@@ -127,6 +128,25 @@ public final class DeliveryCheck {
                 findings.reach(RareState.QOS1_DUPLICATE);
             }
         }
+    }
+
+    /**
+     * The repair of a retained topic can read an update whose live copy is still on its way. At QoS
+     * 0 no flag tells the two apart. Another value between them would be a reordering.
+     */
+    private boolean isRepeatedState(List<Delivery> copies) {
+        Published message = copies.getFirst().message;
+        if (!message.retain
+                || copies.size() != 2
+                || copies.stream().anyMatch(each -> each.qos.acknowledged())
+                || !run.faultPeriods.touch(message.sentAt, message.sentAt)) {
+            return false;
+        }
+        List<Delivery> ofTopic =
+                inbox.all().stream()
+                        .filter(each -> each.message.topic.equals(message.topic))
+                        .toList();
+        return ofTopic.indexOf(copies.getLast()) == ofTopic.indexOf(copies.getFirst()) + 1;
     }
 
     /** A fault can hold back an attempt that its client has left. P4 and P5 do not cover it. */

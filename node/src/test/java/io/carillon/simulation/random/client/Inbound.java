@@ -330,8 +330,10 @@ final class Inbound {
 
     /**
      * A node that loses its lease during a retained write has clean sessions read the topic again.
+     * Readiness is sampled, so the loss shows up to a slot later.
      */
     private boolean followsLostLease(Published message) {
+        long noticedBy = Math.min(message.acknowledgedAt + SLOT_MILLIS, run.now());
         return message.retain
                 && !options.isPersistent()
                 && run.nodes.stream()
@@ -339,11 +341,7 @@ final class Inbound {
                                 node ->
                                         !run.health
                                                 .unready(node)
-                                                .isCalm(
-                                                        message.sentAt,
-                                                        Math.min(
-                                                                message.acknowledgedAt,
-                                                                run.now())));
+                                                .isCalm(message.sentAt, noticedBy));
     }
 
     private long processedAt() {

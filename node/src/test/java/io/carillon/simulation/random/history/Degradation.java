@@ -20,6 +20,8 @@ public enum Degradation {
     REQUEST_REJECTED,
     QOS0_LOST,
     QOS0_OVERTAKEN,
+    /** A subscriber got the same retained update twice in a row. */
+    RETAINED_QOS0_REPEATED,
     /** Its publisher left without waiting for the acknowledgement. */
     UNACKNOWLEDGED_LOST
 }
