@@ -201,6 +201,7 @@ final class Leadership {
     void end(String reason) {
         journal.lose();
         streams.end();
+        sinks.end();
         if (imports != null) {
             imports.ended();
         }
