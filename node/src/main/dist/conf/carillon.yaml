@@ -463,6 +463,8 @@ mqtt:
     #heapPercent: 90
   # Time limit from opening a connection to an accepted CONNECT, including the TLS handshake. auto is 10s, extended for slow links
   #connectTimeout: auto
+  # Response to a CONNECT that may succeed later, as during a restart or at a limit: close (the connection) or connack (send the reason code, after which MQTT.js stops reconnecting)
+  #temporaryRefusal: close
   # Maximum size of a CONNECT or AUTH packet before authentication, including the last will
   #maxConnectSize: 64KiB
   # Maximum keep-alive, also applied to clients that request none; off for no limit

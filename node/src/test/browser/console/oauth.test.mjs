@@ -34,6 +34,7 @@ before(async () => {
     `auth.jwt.issuer=${provider.url}`,
     'auth.jwt.audience=mqtt',
     'auth.jwt.clockSkew=0',
+    'mqtt.temporaryRefusal=connack',
     'auth.jwt.publishClaim=publish',
     'auth.jwt.disconnectOnKeyWithdrawal=true',
     'auth.jwt.introspection.clientId=broker',

@@ -21,6 +21,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.net.connection.ClientLimits;
 import io.carillon.net.connection.PublishRate;
 import io.carillon.net.listen.channel.ListenLimits;
+import io.carillon.net.listen.channel.RefusalPolicy;
 import io.carillon.node.guard.FileLimit;
 import io.carillon.session.QueueLimits;
 import io.carillon.shard.api.InternalQueues;
@@ -77,6 +78,7 @@ final class Limits {
                 new PublishRate(
                         config.get(MqttKeys.PUBLISH_RATE_MESSAGES),
                         config.get(MqttKeys.PUBLISH_RATE_BYTES)),
+                refusals(config),
                 null);
     }
 
@@ -113,6 +115,7 @@ final class Limits {
                 0,
                 clients.slowReaderTimeoutMillis(),
                 clients.publishRate(),
+                clients.refusals(),
                 null);
     }
 
@@ -153,7 +156,15 @@ final class Limits {
                 config.get(MqttKeys.CONNECT_TIMEOUT),
                 !config.isGiven(MqttKeys.CONNECT_TIMEOUT),
                 config.get(MqttKeys.MAX_CONNECTIONS),
-                config.mqttSn().messageBytesMax());
+                config.mqttSn().messageBytesMax(),
+                refusals(config));
+    }
+
+    private static RefusalPolicy refusals(CarillonConfig config) {
+        return switch (config.get(MqttKeys.TEMPORARY_REFUSAL)) {
+            case CLOSE -> RefusalPolicy.CLOSE_IF_TEMPORARY;
+            case CONNACK -> RefusalPolicy.ALWAYS_CONNACK;
+        };
     }
 
     static ShardSettings shards(

@@ -159,6 +159,7 @@ final class DefaultsTest {
             mqtt.sharedSubscriptions true
             mqtt.sparkplugAware false
             mqtt.subscriptionIdentifiers true
+            mqtt.temporaryRefusal CLOSE
             mqtt.topicAliasMax 32
             mqtt.validatePayloadFormat false
             mqtt.wildcardSubscriptions true

@@ -16,6 +16,7 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.node.Broker;
 import io.carillon.testing.AdminCalls;
+import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.Carillonctl;
 import io.carillon.testing.RawConnection;
 import java.io.IOException;
@@ -48,6 +49,7 @@ final class GuardedNode implements AutoCloseable {
         all.add("http.bind=127.0.0.1:0");
         all.add("admin.bind=127.0.0.1:0");
         all.add("storage.fsync=os");
+        all.add(BrokerProcess.REPORT_REFUSALS);
         all.addAll(List.of(settings));
         broker = Broker.start(new ConfigReader(Map.of(), "test").read(Optional.empty(), all));
     }

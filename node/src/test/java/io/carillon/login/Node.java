@@ -9,6 +9,7 @@ import com.hivemq.client.mqtt.mqtt5.message.connect.connack.Mqtt5ConnAckReasonCo
 import io.carillon.config.ConfigReader;
 import io.carillon.docs.Manual;
 import io.carillon.node.Broker;
+import io.carillon.testing.BrokerProcess;
 import io.netty.pkitesting.X509Bundle;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,6 +42,7 @@ record Node(Broker broker, Authority authority) implements AutoCloseable {
                         List.of(
                                 "node.dataDir=" + folder.resolve("data"),
                                 "listeners.tcp.bind=127.0.0.1:0",
+                                BrokerProcess.REPORT_REFUSALS,
                                 "http.enabled=false",
                                 "admin.enabled=false"));
         settings.addAll(List.of(more));

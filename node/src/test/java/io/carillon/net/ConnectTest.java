@@ -22,6 +22,7 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.net.connection.ListenerInfo;
+import io.carillon.net.listen.channel.RefusalPolicy;
 import io.carillon.net.loop.NetCount;
 import io.netty.buffer.Unpooled;
 import java.util.List;
@@ -79,6 +80,7 @@ final class ConnectTest {
     @Test
     void aUserGetsSoManyConnections() {
         limits.connectionsPerUserMax = 1;
+        limits.refusals = RefusalPolicy.ALWAYS_CONNACK;
         TestBroker broker = new TestBroker(limits);
         TestClient first = broker.open().in(user("one", "ann"));
         refuses(broker, user("two", "ann"), ReasonCode.QUOTA_EXCEEDED);
@@ -105,7 +107,8 @@ final class ConnectTest {
         TestBroker broker = new TestBroker(limits);
         TestClient known = broker.open().in(MqttVersion.V5, "known");
         broker.deliveryLoops.shedLoad(true, false);
-        refuses(broker, connect(MqttVersion.V5, "new"), ReasonCode.SERVER_BUSY);
+        refuses(broker, connect(MqttVersion.V5, ""), ReasonCode.SERVER_BUSY);
+        broker.open().send(connect(MqttVersion.V5, "new")).expectClosed();
         known.send(new Pingreq()).expect(new Pingresp());
         broker.deliveryLoops.shedLoad(false, false);
         broker.open().in(MqttVersion.V5, "new");
@@ -287,7 +290,8 @@ final class ConnectTest {
 
     @Test
     void sendsAwayAClientThatCannotBeLetInInTime() {
-        TestBroker broker = new TestBroker();
+        limits.refusals = RefusalPolicy.ALWAYS_CONNACK;
+        TestBroker broker = new TestBroker(limits);
         broker.sessions.held = true;
         TestClient client = broker.open().send(connect(MqttVersion.V5, "c"));
         broker.pass(10_000);
@@ -310,7 +314,8 @@ final class ConnectTest {
 
     @Test
     void refusesWhomTheShardRefuses() {
-        TestBroker broker = new TestBroker();
+        limits.refusals = RefusalPolicy.ALWAYS_CONNACK;
+        TestBroker broker = new TestBroker(limits);
         broker.sessions.held = true;
         TestClient client = broker.open().send(connect(MqttVersion.V5, "c"));
         broker.sessions.last().channel().refused(ReasonCode.SERVER_BUSY, "full");

@@ -233,7 +233,7 @@ final class DisconnectTest {
     void whoIsBeingLetInWhenTheServerStopsIsToldSoInAConnack() {
         broker.access.later = true;
         TestClient client = broker.open();
-        client.send(TestClient.connect(MqttVersion.V5, "c")).expectNothing();
+        client.send(TestClient.connect(MqttVersion.V5, "")).expectNothing();
         broker.factory.close(10, ReasonCode.SERVER_SHUTTING_DOWN, "the node stops");
         broker.settle();
         assertEquals(ReasonCode.SERVER_UNAVAILABLE, client.expect(Connack.class).reason());

@@ -3,6 +3,7 @@ package io.carillon.net;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.net.connection.ClientLimits;
 import io.carillon.net.connection.PublishRate;
+import io.carillon.net.listen.channel.RefusalPolicy;
 import io.carillon.session.QueueLimits;
 
 /** The limits of a test, one by one. */
@@ -25,6 +26,7 @@ final class TestLimits {
     QueueLimits queue = new QueueLimits(100, 1 << 20, false, 10);
     int outboundBytesMax = 1 << 16;
     PublishRate publishRate = PublishRate.UNLIMITED;
+    RefusalPolicy refusals = RefusalPolicy.CLOSE_IF_TEMPORARY;
     String responseInformation;
     int connectionsPerUserMax;
 
@@ -49,6 +51,7 @@ final class TestLimits {
                 BATCH_INTERVAL_MILLIS,
                 30_000,
                 publishRate,
+                refusals,
                 responseInformation);
     }
 }

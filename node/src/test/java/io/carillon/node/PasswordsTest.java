@@ -19,6 +19,7 @@ import com.hivemq.client.mqtt.mqtt5.message.disconnect.Mqtt5DisconnectReasonCode
 import io.carillon.auth.password.PasswordFile;
 import io.carillon.config.ConfigReader;
 import io.carillon.docs.Manual;
+import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.Commands;
 import io.carillon.testing.InstalledProgram;
 import java.net.InetSocketAddress;
@@ -65,6 +66,7 @@ final class PasswordsTest {
                 List.of(
                         "node.dataDir=" + folder.resolve("data"),
                         "listeners.tcp.bind=127.0.0.1:0",
+                        BrokerProcess.REPORT_REFUSALS,
                         "http.enabled=false",
                         "admin.enabled=false");
         Path config = Files.writeString(folder.resolve("carillon.yaml"), yaml);

@@ -101,11 +101,10 @@ public final class UserClient extends RawConnection {
         assertEquals(ReasonCode.SUCCESS, expect(Auth.class).reason());
     }
 
-    /** The reason code of one login. A null user is anonymous. */
+    /** The reason code of one login, also of a temporary refusal. A null user is anonymous. */
     public static ReasonCode login(InetSocketAddress to, String user, String password)
             throws IOException {
-        try (UserClient client =
-                new UserClient(to, "login-" + IDS.incrementAndGet(), user, password, 0, null)) {
+        try (UserClient client = new UserClient(to, "", user, password, 0, null)) {
             return client.answer;
         }
     }

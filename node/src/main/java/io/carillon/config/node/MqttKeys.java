@@ -100,6 +100,13 @@ public final class MqttKeys {
                             "10s",
                             "Time limit from opening a connection to an accepted CONNECT, including the TLS handshake. auto is 10s, extended for slow links"));
 
+    public static final Key<TemporaryRefusal> TEMPORARY_REFUSAL =
+            KEYS.of(
+                    "mqtt.temporaryRefusal",
+                    Types.choice(TemporaryRefusal.class),
+                    "close",
+                    "Response to a CONNECT that may succeed later, as during a restart or at a limit: close (the connection) or connack (send the reason code, after which MQTT.js stops reconnecting)");
+
     public static final Key<Integer> MAX_CONNECT_SIZE =
             KEYS.of(
                     "mqtt.maxConnectSize",

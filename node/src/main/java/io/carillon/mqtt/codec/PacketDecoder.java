@@ -103,6 +103,11 @@ public final class PacketDecoder {
         return body.version();
     }
 
+    /** Whether an MQTT 3 CONNECT had the bridge bit. */
+    public boolean isBridge() {
+        return body.isBridge();
+    }
+
     /** How many bytes must be there, from the position, before decoding can go on. */
     public int neededBytes() {
         return neededBytes;

@@ -17,6 +17,7 @@ import io.carillon.mqtt.packet.BridgeGreeting;
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.Disconnect;
+import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.UserProperties;
@@ -467,10 +468,10 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
 
     /**
      * A CONNACK with that reason [MQTT-3.2.2-7] [MQTT3-3.2.2-5], never a DISCONNECT
-     * [MQTT-3.14.0-1]; before a CONNECT nothing.
+     * [MQTT-3.14.0-1]; nothing before a CONNECT, or where the refusal policy only closes.
      */
     @Override
-    public Packet closingPacket(ReasonCode reason, String cause) {
+    public @Nullable Packet closingPacket(ReasonCode reason, String cause) {
         connection.count(NetCount.CONNECTS_REFUSED);
         if (negotiated != null) {
             String user =
@@ -486,7 +487,23 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
             connection.count(NetCount.CONNECTS_UNAVAILABLE);
         }
         ReasonCode told = inConnack(reason);
-        return Connack.refused(told, ReasonStrings.reasonString(told, cause));
+        return sendsConnack(told)
+                ? Connack.refused(told, ReasonStrings.reasonString(told, cause))
+                : null;
+    }
+
+    private boolean sendsConnack(ReasonCode reason) {
+        if (negotiated == null) {
+            return true; // the CONNECT is invalid, and would be so again
+        }
+        Connect connect = negotiated.connect();
+        boolean bridge =
+                connection.decoder().isBridge()
+                        || BridgeGreeting.isIn(connect.properties().userProperties());
+        boolean v5WithoutId = connect.version() == MqttVersion.V5 && connect.clientId().isEmpty();
+        // The MQTT-SN gateway and in-process clients translate the CONNACK.
+        return !connection.listener().usesTcp()
+                || broker.limits().refusals().sendsConnack(reason, bridge, v5WithoutId);
     }
 
     /** Some reasons are for who has been let in [MQTT-3.2.2-8]. */

@@ -2,6 +2,7 @@ package io.carillon.net.connection;
 
 import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.net.listen.channel.RefusalPolicy;
 import io.carillon.session.QueueLimits;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,7 @@ public record ClientLimits(
         long batchIntervalMillis,
         long slowReaderTimeoutMillis,
         PublishRate publishRate,
+        RefusalPolicy refusals,
         @Nullable String responseInformation) {
 
     private static final int QUEUE_OUTBOUNDS_MAX = 8;
@@ -71,6 +73,7 @@ public record ClientLimits(
                     0,
                     30_000,
                     PublishRate.UNLIMITED,
+                    RefusalPolicy.CLOSE_IF_TEMPORARY,
                     null);
 
     /** The heap that a client with these limits may use without borrowing. */

@@ -4,6 +4,7 @@ import io.carillon.config.listener.ListenerConfig;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.net.listen.channel.ClientAddress;
 import io.carillon.net.listen.channel.ListenCounts;
+import io.carillon.net.listen.channel.ListenLimits;
 import io.carillon.net.listen.channel.TransferAllowance;
 import io.carillon.net.listen.limit.Admission;
 import io.carillon.net.listen.limit.BusyRefusal;
@@ -38,7 +39,7 @@ final class ChannelSetup extends ChannelInitializer<Channel> {
     private static final int REQUEST_BODY_BYTES_MAX = 1 << 10;
 
     private final ListenerConfig listener;
-    private final boolean allowsTransferTime;
+    private final ListenLimits limits;
     private final @Nullable ProxyGate proxies;
     private final ForwardedClients forwardedClients;
     private final @Nullable TlsContext tls;
@@ -49,7 +50,7 @@ final class ChannelSetup extends ChannelInitializer<Channel> {
 
     ChannelSetup(
             ListenerConfig listener,
-            boolean allowsTransferTime,
+            ListenLimits limits,
             @Nullable ProxyGate proxies,
             @Nullable TlsContext tls,
             Admission admission,
@@ -58,7 +59,7 @@ final class ChannelSetup extends ChannelInitializer<Channel> {
             Function<EventLoop, HandshakeScheduler> handshakes) {
         this.handshakes = handshakes;
         this.listener = listener;
-        this.allowsTransferTime = allowsTransferTime;
+        this.limits = limits;
         this.proxies = proxies;
         this.forwardedClients = new ForwardedClients(listener.forwarding());
         this.tls = tls;
@@ -111,14 +112,14 @@ final class ChannelSetup extends ChannelInitializer<Channel> {
     private void build(Channel channel, Admission.Verdict verdict) {
         switch (verdict) {
             case ADMIT -> build(channel, handlers.create(listener, channel));
-            case REFUSE -> build(channel, new BusyRefusal());
+            case REFUSE -> build(channel, new BusyRefusal(limits.refusals()));
             case DROP -> channel.close();
         }
     }
 
     private void build(Channel channel, ChannelHandler top) {
         ChannelPipeline pipeline = channel.pipeline();
-        if (allowsTransferTime && !listener.type().isDatagram()) {
+        if (limits.allowsTransferTime() && !listener.type().isDatagram()) {
             pipeline.addLast(new TransferAllowance());
         }
         if (listener.type().isDatagram()) {

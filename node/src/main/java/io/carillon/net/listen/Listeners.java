@@ -202,7 +202,7 @@ public final class Listeners implements AutoCloseable {
                         .orElse(null);
         return new ChannelSetup(
                 config,
-                limits.allowsTransferTime(),
+                limits,
                 proxies,
                 tls,
                 config.type().isDatagram() ? datagramAdmission : admission,

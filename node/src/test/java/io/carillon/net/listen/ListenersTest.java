@@ -105,7 +105,12 @@ public final class ListenersTest {
     })
     void aClientOverTheLimitIsToldWhy(String connect, String answer) throws Exception {
         try (ListenersUnderTest open =
-                        ListenersUnderTest.open(listener("a", "mqtt", "mqtt.maxConnections=1"));
+                        ListenersUnderTest.open(
+                                listener(
+                                        "a",
+                                        "mqtt",
+                                        "mqtt.maxConnections=1",
+                                        "mqtt.temporaryRefusal=connack"));
                 Socket first = open.connect("a")) {
             assertEchoes(first);
             try (Socket second = open.connect("a")) {

@@ -6,11 +6,13 @@ import io.carillon.config.ConfigException;
 import io.carillon.config.ConfigReader;
 import io.carillon.config.node.IoTransport;
 import io.carillon.config.node.MqttKeys;
+import io.carillon.config.node.TemporaryRefusal;
 import io.carillon.net.listen.channel.CertificateRevoked;
 import io.carillon.net.listen.channel.ClientCertificate;
 import io.carillon.net.listen.channel.ListenCounts;
 import io.carillon.net.listen.channel.ListenException;
 import io.carillon.net.listen.channel.ListenLimits;
+import io.carillon.net.listen.channel.RefusalPolicy;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -117,7 +119,10 @@ public final class ListenersUnderTest implements AutoCloseable {
                 config.get(MqttKeys.CONNECT_TIMEOUT),
                 !config.isGiven(MqttKeys.CONNECT_TIMEOUT),
                 config.get(MqttKeys.MAX_CONNECTIONS),
-                DATAGRAM_BYTES_MAX);
+                DATAGRAM_BYTES_MAX,
+                config.get(MqttKeys.TEMPORARY_REFUSAL) == TemporaryRefusal.CLOSE
+                        ? RefusalPolicy.CLOSE_IF_TEMPORARY
+                        : RefusalPolicy.ALWAYS_CONNACK);
     }
 
     public static CarillonConfig config(List<String> settings) throws ConfigException {

@@ -17,6 +17,9 @@ public final class BrokerProcess extends ManagedProcess {
                     .toAbsolutePath()
                     .normalize();
 
+    /** For tests that check the reason code of a temporary refusal. */
+    public static final String REPORT_REFUSALS = "mqtt.temporaryRefusal=connack";
+
     /** JVM options that minimize the CPU time of a process that lives for seconds. */
     public static final String SHORT_LIFE =
             "-Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions"

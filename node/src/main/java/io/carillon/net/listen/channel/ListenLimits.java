@@ -5,7 +5,7 @@ import io.carillon.address.AddressGroups;
 /**
  * The limits of all listeners together.
  *
- * @param connectionsMax connections at once; further ones are told so and closed
+ * @param connectionsMax connections at once; further ones are refused
  * @param connectionsPerAddressMax of these from one address; 0 is no limit
  * @param connectionsPerSecondMax new ones a second from one address; 0 is no limit
  * @param connectionsBurst how many of these may come at once
@@ -24,4 +24,5 @@ public record ListenLimits(
         long handshakeTimeoutMillis,
         boolean allowsTransferTime,
         int datagramClientsMax,
-        int datagramBytesMax) {}
+        int datagramBytesMax,
+        RefusalPolicy refusals) {}

@@ -38,6 +38,7 @@ public final class Settings {
             sometimes("mqtt.receiveMax", 4, 32);
             sometimes("mqtt.batchInterval", "20ms", "50ms");
             sometimes("mqtt.connectTimeout", "3s", "20s");
+            sometimes("mqtt.temporaryRefusal", "connack");
             sometimes("mqtt.publishTimeout", "8s", "15s");
             sometimes("mqtt.queue.qos0WhileOffline", true);
             sometimes("mqtt.shared.maxBacklog", 4, 50);

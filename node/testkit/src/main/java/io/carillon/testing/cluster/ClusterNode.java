@@ -47,6 +47,10 @@ public final class ClusterNode implements AutoCloseable {
     private final List<String> settings;
     private final @Nullable Disk disk;
     private final @Nullable MachineClock clock;
+
+    /** Tests tell temporary refusals apart by their CONNACK, which earlier releases always send. */
+    private volatile boolean reportsRefusals;
+
     private volatile Host host;
     private volatile Launcher launcher;
     private volatile List<String> overrides = List.of();
@@ -55,6 +59,7 @@ public final class ClusterNode implements AutoCloseable {
     /** A node for a test, not yet started. Settings have the form {@code key=value}. */
     public ClusterNode(String name, Host host, Path dataDir, List<String> settings) {
         this(name, host, dataDir, settings, Launcher.forTests(BrokerProcess.LAUNCHER), null, null);
+        reportsRefusals = true;
     }
 
     /** A node that may have its own clock, and its own disk, which it closes. */
@@ -130,6 +135,9 @@ public final class ClusterNode implements AutoCloseable {
         all.add("listeners.tcp.bind=" + hostAndPort());
         all.add("http.bind=" + http().hostAndPort());
         all.add("admin.bind=" + adminAddress());
+        if (reportsRefusals && program().equals(BrokerProcess.LAUNCHER)) {
+            all.add(BrokerProcess.REPORT_REFUSALS);
+        }
         all.addAll(settings);
         all.addAll(overrides);
         all.replaceAll(each -> each.replace(HOST, host.address()).replace(MEMBER, host.member()));
