@@ -45,11 +45,17 @@ def require_tag(f: Fixture, tag: str | None) -> None:
     require(images == {f"{f.options.image}:{tag}"}, f"the pods run {images} instead of the tag {tag}")
 
 
+def feature_level(f: Fixture) -> int:
+    return int(f.release.admin("cluster status")["featureLevel"])
+
+
 def upgrade(f: Fixture) -> None:
     """upgrades the chart and the image, with --reuse-values"""
+    level = feature_level(f)
     with f.replacing_pods(3):
         f.follow("Rolling upgrade")
     require_tag(f, f.options.tag)
+    require(feature_level(f) == level, f"the upgrade changed the feature level from {level} before finalize")
     f.follow("Health")
 
 
@@ -62,10 +68,13 @@ def downgrade(f: Fixture) -> None:
 
 
 def finalize(f: Fixture) -> None:
-    """raises the feature level"""
-    f.follow("Finalize")
-    status = f.release.admin("cluster status")
-    require(status["featureLevel"] == status["maxFeatureLevel"], f"the feature level was not raised: {status}")
+    """raises the feature level, unless the previous release had the highest one"""
+    before = f.release.admin("cluster status")
+    highest = before["maxFeatureLevel"]
+    expected = f"is already {highest}" if before["featureLevel"] == highest else f"is now {highest}"
+    output = f.follow("Finalize")
+    require(expected in output, f"finalize did not report that the level {expected}: {output}")
+    require(feature_level(f) == highest, f"the feature level is not {highest}")
 
 
 def bad_config(f: Fixture) -> None:
