@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The clients that are connected to this node, for operators. */
@@ -36,6 +37,14 @@ public final class ConnectionAdmin {
     /** Hands over who is connected, in no order; no event loop hears of it. */
     public void forEach(Consumer<Identity> action) {
         open.forEachClient(each -> action.accept(each.identity()));
+    }
+
+    /** A connected client, and when it connected. */
+    public record Connected(Identity identity, long sinceMillis) {}
+
+    /** The same as a lazy stream. */
+    public Stream<Connected> connected() {
+        return open.clients().map(each -> new Connected(each.identity(), each.sinceMillis()));
     }
 
     /**

@@ -23,6 +23,7 @@ import io.carillon.admin.explain.Routes;
 import io.carillon.admin.health.DoctorService;
 import io.carillon.admin.health.HealthMonitor;
 import io.carillon.admin.health.NodeChecklist;
+import io.carillon.admin.history.HistoryRecorder;
 import io.carillon.admin.importer.ImportAnswers;
 import io.carillon.admin.inspect.AuditTrail;
 import io.carillon.admin.inspect.InspectionService;
@@ -41,7 +42,6 @@ import io.carillon.admin.token.FileUserTokens;
 import io.carillon.admin.token.StoredTokens;
 import io.carillon.admin.token.TokenService;
 import io.carillon.admin.trace.Traces;
-import io.carillon.admin.trace.TrafficHistory;
 import io.carillon.admin.trace.TrafficMeter;
 import io.carillon.admin.trace.Watchers;
 import io.carillon.admin.undo.BanResource;
@@ -64,7 +64,6 @@ import io.carillon.api.server.AdminServer;
 import io.carillon.api.server.NodeFanOut;
 import io.carillon.api.v1.FinalizeUpgradeRequest;
 import io.carillon.api.v1.GetClientLimitsRequest;
-import io.carillon.api.v1.GetHistoryRequest;
 import io.carillon.api.v1.Listener;
 import io.carillon.api.v1.ReloadedListener;
 import io.carillon.auth.oidc.AdminProvider;
@@ -145,18 +144,18 @@ record AdminApi(
      */
     Addresses start(ShutdownStack parts) throws StartException {
         CarillonConfig config = config();
-        TrafficHistory history =
-                parts.add(
-                        "traffic history",
-                        TrafficHistory.start(metrics, core.time(), core.ioLoops().group()));
         Feeds feeds =
                 new Feeds(
                         core.trie(),
                         core.deployment().routes(),
                         core.deliveryLoops().deliveryLoops().size());
-        Handlers handlers = handlers(history);
+        Handlers handlers = handlers();
         registerInspection(handlers, parts);
         NodeControl control = new NodeControl(name(), handlers, core.deployment().others(), feeds);
+        parts.add(
+                        "traffic history",
+                        new HistoryRecorder(new NodeFanOut(control), config.dataDir(), core.time()))
+                .start(handlers, metrics, core.ioLoops().group());
         ChangeHistory changes =
                 parts.add(
                         "change history",
@@ -357,7 +356,7 @@ record AdminApi(
                 .setLeaderlessShards((int) leaderless);
     }
 
-    private Handlers handlers(TrafficHistory history) {
+    private Handlers handlers() {
         Handlers handlers = new Handlers();
         CarillonConfig config = config();
         Shards shards = core.shards();
@@ -438,11 +437,11 @@ record AdminApi(
                 connections.admin(),
                 () -> core.readiness().reasons().isEmpty(),
                 core.time());
-        registerDiagnosis(handlers, history);
+        registerDiagnosis(handlers);
         return handlers;
     }
 
-    private void registerDiagnosis(Handlers handlers, TrafficHistory history) {
+    private void registerDiagnosis(Handlers handlers) {
         Watchers watchers = new Watchers(core.deliveryLoops(), core.shards());
         DeliveryLoops all =
                 new DeliveryLoops(
@@ -463,7 +462,6 @@ record AdminApi(
         handlers.on(ReadTrace.class, new Traces(name(), watchers, timer)::read);
         handlers.on(MeasureTraffic.class, meter::measure);
         new NodeDenials(name(), connections.admin()).register(handlers);
-        handlers.on(GetHistoryRequest.class, _ -> history.history());
     }
 
     private void registerInspection(Handlers handlers, ShutdownStack parts) {

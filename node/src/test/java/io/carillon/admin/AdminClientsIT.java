@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Timestamp;
 import io.carillon.api.v1.Client;
+import io.carillon.api.v1.CountClientsRequest;
 import io.carillon.api.v1.DeleteSessionRequest;
 import io.carillon.api.v1.DisconnectClientRequest;
 import io.carillon.api.v1.GetClientRequest;
@@ -18,6 +20,7 @@ import io.carillon.api.v1.ListClientsResponse;
 import io.carillon.api.v1.ListLargestQueuesRequest;
 import io.carillon.api.v1.ListQueueRequest;
 import io.carillon.api.v1.ListQueueResponse;
+import io.carillon.api.v1.ListSlowConsumersRequest;
 import io.carillon.api.v1.PurgeQueueRequest;
 import io.carillon.api.v1.QueuedMessage;
 import io.carillon.e2e.broker.Broker;
@@ -129,6 +132,65 @@ final class AdminClientsIT {
         assertRefused(
                 Status.Code.INVALID_ARGUMENT,
                 () -> list(ours.toBuilder().setPageSize(1_001).build()));
+    }
+
+    @Test
+    void filtersAndCountsByNetworkAndConnectionTime() {
+        connect(ClientOptions.durableSession(id + "-offline")).disconnect();
+        connect(ClientOptions.transientSession(id + "-early"));
+        connect(ClientOptions.durableSession(id + "-late"));
+        Timestamp late = get(id + "-late").getConnection().getSince();
+        var ours = ListClientsRequest.newBuilder().setClientId(id + "-*").build();
+        var count = CountClientsRequest.newBuilder().setClientId(id + "-*").build();
+        await().until(() -> list(ours.toBuilder().setState(State.AWAY).build()).size() == 1);
+
+        assertEquals(List.of(id + "-late"), list(ours.toBuilder().setConnectedAfter(late).build()));
+        assertEquals(
+                List.of(id + "-early"), list(ours.toBuilder().setConnectedBefore(late).build()));
+        assertEquals(2, list(ours.toBuilder().setNetwork("127.0.0.0/8").build()).size());
+        for (String other : List.of("10.0.0.0/8", "2001:db8::/32", "::/0", "128.0.0.1")) {
+            assertEquals(List.of(), list(ours.toBuilder().setNetwork(other).build()), other);
+        }
+        for (String invalid : List.of("localhost", "10.1", "10.0.0.0/33", "10.0.0.0/")) {
+            assertRefused(
+                    Status.Code.INVALID_ARGUMENT,
+                    () -> list(ours.toBuilder().setNetwork(invalid).build()));
+        }
+        assertEquals(3, count(count.toBuilder()));
+        assertEquals(1, count(count.toBuilder().setState(State.AWAY)));
+        assertEquals(2, count(count.toBuilder().setNetwork("127.0.0.0/8")));
+        assertEquals(1, count(count.toBuilder().setConnectedAfter(late)));
+        assertEquals(0, count(count.toBuilder().setUserName("another")));
+    }
+
+    private long count(CountClientsRequest.Builder request) {
+        return await().until(
+                        () -> admin.clients().countClients(request.build()),
+                        total -> !total.getAtLeast())
+                .getCount();
+    }
+
+    @Test
+    void findsSlowConsumersWithEitherKindOfSession() {
+        connect(ClientOptions.durableSession(id + "-durable").withManualAcks()).subscribe(topic, 1);
+        connect(ClientOptions.transientSession(id + "-clean").withManualAcks()).subscribe(topic, 1);
+        TestClient offline = connect(ClientOptions.durableSession(id + "-offline"));
+        offline.subscribe(topic, 1);
+        offline.disconnect();
+        connect(ClientOptions.transientSession(id)).publish(Message.of(topic, "unread", 1));
+        var request = ListSlowConsumersRequest.newBuilder().setLimit(1_000).build();
+        await().untilAsserted(
+                        () ->
+                                assertEquals(
+                                        List.of(id + "-durable", id + "-clean"),
+                                        admin
+                                                .clients()
+                                                .listSlowConsumers(request)
+                                                .getClientsList()
+                                                .stream()
+                                                .map(Client::getClientId)
+                                                .filter(each -> each.startsWith(id))
+                                                .toList()));
     }
 
     /** Wherever their shards are led. */

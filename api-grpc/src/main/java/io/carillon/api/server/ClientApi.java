@@ -9,6 +9,7 @@ import io.carillon.api.v1.AddSubscriptionResponse;
 import io.carillon.api.v1.Client;
 import io.carillon.api.v1.ClientLimits;
 import io.carillon.api.v1.ClientServiceGrpc.ClientServiceImplBase;
+import io.carillon.api.v1.CountClientsRequest;
 import io.carillon.api.v1.DeleteSessionRequest;
 import io.carillon.api.v1.DeleteSessionResponse;
 import io.carillon.api.v1.DisconnectClientRequest;
@@ -22,10 +23,12 @@ import io.carillon.api.v1.ListClientsResponse;
 import io.carillon.api.v1.ListLargestQueuesRequest;
 import io.carillon.api.v1.ListQueueRequest;
 import io.carillon.api.v1.ListQueueResponse;
+import io.carillon.api.v1.ListSlowConsumersRequest;
 import io.carillon.api.v1.PurgeQueueRequest;
 import io.carillon.api.v1.PurgeQueueResponse;
 import io.carillon.api.v1.RemoveSubscriptionRequest;
 import io.carillon.api.v1.RemoveSubscriptionResponse;
+import io.carillon.api.v1.Total;
 import io.carillon.api.v1.WorkQueue;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
@@ -46,6 +49,17 @@ final class ClientApi extends ClientServiceImplBase {
     public void listClients(
             ListClientsRequest request, StreamObserver<ListClientsResponse> caller) {
         Reply.one(caller, () -> new ClientPage(nodes, request).make());
+    }
+
+    @Override
+    public void countClients(CountClientsRequest request, StreamObserver<Total> caller) {
+        Reply.one(caller, () -> ClientTotal.of(nodes, request));
+    }
+
+    @Override
+    public void listSlowConsumers(
+            ListSlowConsumersRequest request, StreamObserver<ListClientsResponse> caller) {
+        Reply.one(caller, () -> LargestQueuesPage.ofSlowConsumers(nodes, request));
     }
 
     @Override

@@ -44,7 +44,7 @@ final class ClientJoin {
     }
 
     /** Whether a client is one of those that a caller wants, but for its id. */
-    static boolean isWanted(Client client, ListClientsRequest wanted) {
+    static boolean isWanted(Client client, ListClientsRequest wanted, ConnectionFilter filter) {
         Connection connection = client.getConnection();
         String user =
                 client.hasConnection()
@@ -62,8 +62,7 @@ final class ClientJoin {
         return state
                 && !(wanted.getExcludeInternal() && client.getInternal())
                 && new Glob(wanted.getUserName()).test(user)
-                && new Glob(wanted.getAddress()).test(connection.getAddress())
-                && (wanted.getNode().isEmpty() || wanted.getNode().equals(connection.getNode()))
+                && (filter.isEmpty() || (client.hasConnection() && filter.test(connection)))
                 && (wanted.getSubscription().isEmpty() || client.getSubscriptionsCount() > 0);
     }
 }

@@ -26,6 +26,7 @@ final class ClientPage {
 
     private final NodeFanOut nodes;
     private final ListClientsRequest request;
+    private final ConnectionFilter filter;
     private final int size;
     private final ListClientsResponse.Builder page = ListClientsResponse.newBuilder();
     private final Set<String> missingNodes = new TreeSet<>();
@@ -37,6 +38,7 @@ final class ClientPage {
     ClientPage(NodeFanOut nodes, ListClientsRequest request) throws Refused {
         this.nodes = nodes;
         this.request = request;
+        this.filter = new ConnectionFilter(request);
         this.size = MergedPage.size(request.getPageSize());
         this.last = request.getPageToken();
     }
@@ -76,7 +78,7 @@ final class ClientPage {
         if (!candidates.isEmpty()) {
             last = candidates.getLast();
             describe(candidates).stream()
-                    .filter(client -> ClientJoin.isWanted(client, request))
+                    .filter(client -> ClientJoin.isWanted(client, request, filter))
                     .forEach(page::addClients);
         }
         return found.hasMore();

@@ -1,6 +1,7 @@
 package io.carillon.api.server;
 
 import com.google.protobuf.util.Timestamps;
+import io.carillon.api.between.SumHistory;
 import io.carillon.api.v1.Decision;
 import io.carillon.api.v1.DiagnosisServiceGrpc.DiagnosisServiceImplBase;
 import io.carillon.api.v1.ExplainRequest;
@@ -45,7 +46,8 @@ final class DiagnosisApi extends DiagnosisServiceImplBase {
 
     @Override
     public void getHistory(GetHistoryRequest request, StreamObserver<History> caller) {
-        Reply.one(caller, () -> HistorySum.of(nodes.ask(request).understood()));
+        SumHistory sum = SumHistory.newBuilder().setRequest(request).build();
+        Reply.one(caller, () -> nodes.ask(nodes.self(), sum).getHistory());
     }
 
     @Override

@@ -7,8 +7,10 @@ import io.carillon.api.between.FindLargestQueues;
 import io.carillon.api.between.LargestQueues;
 import io.carillon.api.between.QueueBytes;
 import io.carillon.api.v1.Client;
+import io.carillon.api.v1.ListClientsRequest.State;
 import io.carillon.api.v1.ListClientsResponse;
 import io.carillon.api.v1.ListLargestQueuesRequest;
+import io.carillon.api.v1.ListSlowConsumersRequest;
 import io.grpc.Context;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The sessions for which most waits. One shard after the other tells its largest queues, so that no
@@ -43,7 +46,36 @@ final class LargestQueuesPage {
         this.largest = new PageOf<>(LARGEST_FIRST, limit);
     }
 
+    /** The largest backlogs of connected clients, whether their sessions are durable or not. */
+    static ListClientsResponse ofSlowConsumers(NodeFanOut nodes, ListSlowConsumersRequest request)
+            throws Refused {
+        int limit = MergedPage.limit(request.getLimit());
+        var connected = ListLargestQueuesRequest.newBuilder().setState(State.CONNECTED);
+        var page = new LargestQueuesPage(nodes, connected.setLimit(limit).build());
+        page.searchConnections(request.toBuilder().setLimit(limit).build());
+        page.searchShards();
+        return page.describe(client -> client.hasConnection() && !client.getInternal());
+    }
+
     ListClientsResponse make() throws Refused {
+        searchShards();
+        return describe(Client::hasSession);
+    }
+
+    private void searchConnections(ListSlowConsumersRequest wanted) throws Refused {
+        NodeFanOut.Said said = nodes.ask(wanted).understood();
+        missingNodes.addAll(said.refusals().keySet());
+        said.answers()
+                .forEach(
+                        (node, answer) -> {
+                            answer.getLargestQueues().getQueuesList().forEach(largest::add);
+                            if (answer.getLargestQueues().getPartial()) {
+                                missingNodes.add(node);
+                            }
+                        });
+    }
+
+    private void searchShards() throws Refused {
         int shards = 1;
         for (int shard = 0; shard < shards; shard++) {
             if (Context.current().isCancelled()) {
@@ -60,12 +92,16 @@ final class LargestQueuesPage {
                 page.addMissingShards(shard);
             }
         }
+    }
+
+    private ListClientsResponse describe(Predicate<Client> wanted) throws Refused {
         List<String> clientIds =
                 largest.things(QueueBytes::getSerializedSize, MergedPage.BYTES_MAX).stream()
                         .map(QueueBytes::getClientId)
+                        .distinct()
                         .toList();
         for (int i = 0; i < clientIds.size(); i += DESCRIBED_MAX) {
-            describe(clientIds.subList(i, Math.min(i + DESCRIBED_MAX, clientIds.size())));
+            describe(clientIds.subList(i, Math.min(i + DESCRIBED_MAX, clientIds.size())), wanted);
         }
         return page.addAllMissingNodes(missingNodes).build();
     }
@@ -84,7 +120,7 @@ final class LargestQueuesPage {
     }
 
     /** In that order; those that are gone by now are left out. */
-    private void describe(List<String> clientIds) throws Refused {
+    private void describe(List<String> clientIds, Predicate<Client> wanted) throws Refused {
         ClientLookup lookup =
                 ClientLookup.forPage(nodes, clientIds, "", page.getMissingShardsCount() > 0);
         if (!lookup.hasAllLeaders()) {
@@ -94,7 +130,7 @@ final class LargestQueuesPage {
         lookup.clients().forEach(client -> known.put(client.getClientId(), client));
         for (String clientId : clientIds) {
             Client client = known.get(clientId);
-            if (client != null && client.hasSession()) {
+            if (client != null && wanted.test(client)) {
                 page.addClients(client);
             }
         }

@@ -4,11 +4,13 @@ import com.google.rpc.Code;
 import io.carillon.admin.reply.Handlers;
 import io.carillon.admin.reply.LedShards;
 import io.carillon.api.Refused;
+import io.carillon.api.between.CountClients;
 import io.carillon.api.between.DescribeClients;
 import io.carillon.api.between.FindClients;
 import io.carillon.api.between.FindLargestQueues;
 import io.carillon.api.v1.DisconnectClientRequest;
 import io.carillon.api.v1.DisconnectClientResponse;
+import io.carillon.api.v1.ListSlowConsumersRequest;
 import io.carillon.net.ConnectionAdmin;
 import io.carillon.shard.Shards;
 import io.carillon.topic.SubscriptionIndex;
@@ -23,6 +25,9 @@ public record ClientHandlers(
         handlers.on(
                 DescribeClients.class,
                 r -> describer.describe(r.getClientIdsList(), r.getSubscriptions()));
+        var counter = new ClientCounter(node, connections, shards);
+        handlers.on(CountClients.class, r -> counter.count(r.getConditions()));
+        handlers.on(ListSlowConsumersRequest.class, new SlowConnections(connections)::find);
         handlers.on(FindLargestQueues.class, new LargestQueues(shards)::find);
         handlers.on(DisconnectClientRequest.class, this::disconnect);
         new Queues(shards).register(handlers);

@@ -7,6 +7,7 @@ import io.carillon.api.Glob;
 import io.carillon.api.PageOf;
 import io.carillon.api.Refused;
 import io.carillon.api.between.ClientIds;
+import io.carillon.api.server.ConnectionFilter;
 import io.carillon.api.v1.ListClientsRequest;
 import io.carillon.api.v1.ListClientsRequest.State;
 import io.carillon.auth.Identity;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,9 +62,10 @@ final class ClientSearch {
         if (!wanted.getSubscription().isEmpty()) {
             findSubscribers(wanted.getSubscription(), id -> offer(id, ids, after, page));
         } else if (wanted.getState() != State.AWAY) {
-            findConnected(wanted, id -> offer(id, ids, after, page));
+            connected(node, connections, wanted)
+                    .forEach(each -> offer(each.clientId(), ids, after, page));
         }
-        if (wanted.getState() != State.CONNECTED && !concernsConnections(wanted)) {
+        if (wanted.getState() != State.CONNECTED && new ConnectionFilter(wanted).isEmpty()) {
             covered =
                     findSessions(
                             covered,
@@ -88,10 +91,6 @@ final class ClientSearch {
         }
     }
 
-    private static boolean concernsConnections(ListClientsRequest wanted) {
-        return !wanted.getAddress().isEmpty() || !wanted.getNode().isEmpty();
-    }
-
     private void findSubscribers(String filter, Found found) {
         Glob text = new Glob(filter);
         if (text.isExact()) {
@@ -112,23 +111,20 @@ final class ClientSearch {
                 });
     }
 
-    private void findConnected(ListClientsRequest wanted, Found found) {
-        if (!wanted.getNode().isEmpty() && !wanted.getNode().equals(node)) {
-            return;
+    /** This node's connections that match the filters, except for the client ID. */
+    static Stream<Identity> connected(
+            String node, ConnectionAdmin connections, ListClientsRequest wanted) throws Refused {
+        var filter = new ConnectionFilter(wanted);
+        if (!filter.testNode(node)) {
+            return Stream.empty();
         }
         Glob users = new Glob(wanted.getUserName());
-        Glob addresses = new Glob(wanted.getAddress());
-        connections.forEach(
-                client -> {
-                    if (users.test(userName(client.userName()))
-                            && (wanted.getAddress().isEmpty() || addresses.test(address(client)))) {
-                        found.add(client.clientId());
-                    }
-                });
-    }
-
-    private static String address(Identity client) {
-        return ClientAddress.text(client.address());
+        return connections
+                .connected()
+                .filter(each -> filter.testTime(each.sinceMillis()))
+                .map(ConnectionAdmin.Connected::identity)
+                .filter(each -> users.test(userName(each.userName())))
+                .filter(each -> filter.testAddress(() -> ClientAddress.text(each.address())));
     }
 
     /** Returns the shards that were gone through to their end. */
@@ -173,7 +169,7 @@ final class ClientSearch {
         }
     }
 
-    private static String userName(@Nullable String name) {
+    static String userName(@Nullable String name) {
         return name == null ? "" : name;
     }
 }

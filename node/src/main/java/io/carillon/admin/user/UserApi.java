@@ -7,6 +7,7 @@ import io.carillon.api.server.NodeFanOut;
 import io.carillon.api.server.Reply;
 import io.carillon.api.v1.AddUserRequest;
 import io.carillon.api.v1.ChangeUserResponse;
+import io.carillon.api.v1.CountUsersRequest;
 import io.carillon.api.v1.GetCallerRequest;
 import io.carillon.api.v1.GetCallerResponse;
 import io.carillon.api.v1.GetUserRequest;
@@ -21,6 +22,7 @@ import io.carillon.api.v1.ReloadUsersResponse;
 import io.carillon.api.v1.RemoveUserRequest;
 import io.carillon.api.v1.RotatePasswordRequest;
 import io.carillon.api.v1.SetPasswordRequest;
+import io.carillon.api.v1.Total;
 import io.carillon.api.v1.UpdateUserRequest;
 import io.carillon.api.v1.User;
 import io.carillon.api.v1.UserServiceGrpc.UserServiceImplBase;
@@ -50,6 +52,11 @@ final class UserApi extends UserServiceImplBase {
     @Override
     public void listUsers(ListUsersRequest request, StreamObserver<ListUsersResponse> caller) {
         Reply.one(caller, () -> new UserSearch(users, request).run());
+    }
+
+    @Override
+    public void countUsers(CountUsersRequest request, StreamObserver<Total> caller) {
+        Reply.one(caller, () -> new UserCounter(users, request).count());
     }
 
     @Override

@@ -48,8 +48,7 @@ final class UserSearch {
             horizon = inFiles.getNextPageToken();
             page.addAllMissingNodes(inFiles.getMissingNodesList());
         }
-        if (users.store().local(AccessTables.ACCESS).containsKey(AccessTables.HAS_USERS)
-                || (users.isAvailable() && users.file().isEmpty())) {
+        if (hasStoredUsers(users)) {
             scan();
             if (request.getPageToken().isEmpty()) {
                 page.setStoredUsers(MetadataCalls.await(users.store().count(AccessTables.USERS)));
@@ -64,6 +63,11 @@ final class UserSearch {
             bytes += user.getSerializedSize();
         }
         return page.setNextPageToken(horizon).build();
+    }
+
+    static boolean hasStoredUsers(UserRepository users) {
+        return users.store().local(AccessTables.ACCESS).containsKey(AccessTables.HAS_USERS)
+                || (users.isAvailable() && users.file().isEmpty());
     }
 
     private void scan() throws Refused {

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** Collects the details of a connection for operators, from all its parts. */
 @OnEventLoop
 public final class ConnectionDetails {
+    public static final String WRITES_PAUSED = "writes paused: slow consumer";
+
     private ConnectionDetails() {}
 
     /** Version and cipher suite, or null without TLS. */
@@ -50,7 +52,7 @@ public final class ConnectionDetails {
             reasons.add("reads paused: " + cause.text);
         }
         if (connection.out().congested()) {
-            reasons.add("writes paused: slow consumer");
+            reasons.add(WRITES_PAUSED);
         }
         return reasons;
     }

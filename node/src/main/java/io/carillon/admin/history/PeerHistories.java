@@ -1,0 +1,87 @@
+package io.carillon.admin.history;
+
+import com.google.rpc.Code;
+import io.carillon.api.Refused;
+import io.carillon.api.between.NodeHistory;
+import io.carillon.api.between.ReadHistory;
+import io.carillon.api.server.NodeFanOut;
+import io.carillon.api.v1.GetHistoryRequest;
+import io.carillon.api.v1.History;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+
+/**
+ * Copies the points of the other nodes while they run, so that no failure takes them away. Blocks.
+ *
+ * @param sink adds points to the history
+ */
+record PeerHistories(NodeFanOut nodes, ClusterHistory history, Consumer<NodeHistory> sink) {
+    /** Two copies of a series differ by this many points because nodes poll at different times. */
+    private static final int LAG_POINTS_MAX = 3;
+
+    void collect(long now) {
+        List<String> names = nodes.names();
+        Map<String, Map<String, Integer>> sizes = new ConcurrentHashMap<>();
+        sizes.put(nodes.self(), Map.of());
+        try (ExecutorService askers = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (String peer : names) {
+                if (!peer.equals(nodes.self())) {
+                    askers.execute(() -> poll(peer, sizes));
+                }
+            }
+        }
+        sizes.forEach(this::fillGaps);
+        Set<String> missing = new HashSet<>(names);
+        missing.removeAll(sizes.keySet());
+        history.endRound(now, sizes.keySet(), missing);
+    }
+
+    private void poll(String peer, Map<String, Map<String, Integer>> sizes) {
+        try {
+            NodeHistory latest = readOwn(peer);
+            sink.accept(latest);
+            sizes.put(peer, latest.getSizesMap());
+        } catch (Refused _) {
+            // It counts as missing until the next round.
+        }
+    }
+
+    private NodeHistory readOwn(String peer) throws Refused {
+        try {
+            return read(peer, peer, history.lastSecond(peer));
+        } catch (Refused e) {
+            if (e.code() != Code.UNIMPLEMENTED) {
+                throw e;
+            }
+            History own = nodes.ask(peer, GetHistoryRequest.getDefaultInstance()).getHistory();
+            NodeHistory.Builder points = NodeHistory.newBuilder().setNode(peer);
+            own.getSamplesList().forEach(each -> points.addPoints(Figures.point(each)));
+            return points.build();
+        }
+    }
+
+    /** Fetches what a peer recorded while this node was down, or before it had this disk. */
+    private void fillGaps(String peer, Map<String, Integer> sizes) {
+        try {
+            for (Map.Entry<String, Integer> series : sizes.entrySet()) {
+                int own = history.size(series.getKey());
+                if (series.getValue() > own + LAG_POINTS_MAX || own == 0) {
+                    sink.accept(read(peer, series.getKey(), 0));
+                }
+            }
+        } catch (Refused _) {
+            // The next round tries again.
+        }
+    }
+
+    private NodeHistory read(String peer, String node, long afterSecond) throws Refused {
+        var request = ReadHistory.newBuilder().setNode(node).setAfterSecond(afterSecond).build();
+        return nodes.ask(peer, request).getNodeHistory();
+    }
+}
