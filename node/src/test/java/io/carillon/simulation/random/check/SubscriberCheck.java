@@ -146,6 +146,7 @@ record SubscriberCheck(
                 run.settings.pacesByAcknowledgements()
                                 || (session.inbox.arrivalOf(message) > direct
                                         && (followsLateArrival(message)
+                                                || followsRetransmissions(message, connection)
                                                 || followsMissing(message, connection)))
                         ? connection.deadlines.deliveredBy(acceptedBy)
                         : direct;
@@ -208,6 +209,22 @@ record SubscriberCheck(
                                 each.at > message.sentAt
                                         && each.message.sentAt <= message.acceptedBy()
                                         && blocks(each.message, each.qos, message));
+    }
+
+    /**
+     * The same for one that an earlier connection got behind a message that is still open. It keeps
+     * its position until the retransmissions have reached it, which takes long in a smaller window.
+     */
+    private boolean followsRetransmissions(Published message, Connection connection) {
+        return session.inbox.all().stream()
+                .filter(each -> each.connection < connection.number)
+                .dropWhile(each -> !isAcknowledgedAfter(each.message, message.sentAt))
+                .anyMatch(each -> blocks(each.message, each.qos, message));
+    }
+
+    private boolean isAcknowledgedAfter(Published message, long millis) {
+        return session.inbox.of(message).stream()
+                .anyMatch(copy -> copy.acknowledgedAt > millis && copy.acknowledgedAt != NEVER);
     }
 
     /** The same for one that never left the backlog, or that is empty and so has no number. */
