@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the packets that a connection sends rarely. */
-final class Frames {
+public final class Frames {
     /** What a SUBSCRIBE takes besides its filters. */
     static final int SUBSCRIBE_HEAD_BYTES_MAX = 1 + 4 + 2 + 1;
 
@@ -20,7 +20,7 @@ final class Frames {
     }
 
     /** A CONNECT that sets a retained QoS 1 will, if there is a topic for it. */
-    static byte[] connect(Identity identity, @Nullable String willTopic) {
+    public static byte[] connect(Identity identity, @Nullable String willTopic) {
         byte[] will = willTopic == null ? null : Frame.utf8(willTopic);
         Protocol protocol = identity.protocol();
         byte[] clientId = Frame.utf8(identity.clientId());
@@ -74,7 +74,7 @@ final class Frames {
     }
 
     /** A SUBSCRIBE to all of those filters, which are UTF-8. */
-    static byte[] subscribe(Protocol protocol, int packetId, List<byte[]> filters, int qos) {
+    public static byte[] subscribe(Protocol protocol, int packetId, List<byte[]> filters, int qos) {
         int length = 2 + (protocol.hasProperties() ? 1 : 0);
         length += filters.stream().mapToInt(Frames::filterBytes).sum();
         Frame frame = new Frame(0x82, length).number(packetId);
@@ -92,21 +92,31 @@ final class Frames {
 
     /** A retained QoS 1 PUBLISH. An empty payload clears the topic. */
     static byte[] retain(Protocol protocol, int packetId, String topic, String payload) {
+        return publish(protocol, packetId, topic, payload, true);
+    }
+
+    /** A QoS 1 PUBLISH. */
+    public static byte[] publish(
+            Protocol protocol, int packetId, String topic, String payload, boolean retain) {
         byte[] name = Frame.utf8(topic);
         byte[] body = Frame.utf8(payload);
         int length = 2 + name.length + 2 + (protocol.hasProperties() ? 1 : 0) + body.length;
-        Frame frame = new Frame(0x33, length).text(name).number(packetId);
+        Frame frame = new Frame(retain ? 0x33 : 0x32, length).text(name).number(packetId);
         if (protocol.hasProperties()) {
             frame.octet(0);
         }
         return frame.raw(body).bytes();
     }
 
-    static byte[] pingreq() {
+    public static byte[] puback(int packetId) {
+        return new Frame(0x40, 2).number(packetId).bytes();
+    }
+
+    public static byte[] pingreq() {
         return new Frame(0xc0, 0).bytes();
     }
 
-    static byte[] disconnect() {
+    public static byte[] disconnect() {
         return new Frame(0xe0, 0).bytes();
     }
 }

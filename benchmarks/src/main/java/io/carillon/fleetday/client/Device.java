@@ -1,0 +1,124 @@
+package io.carillon.fleetday.client;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A device with a retained status and a will. It also keeps the backend's ledger for itself. */
+final class Device extends Session {
+    static final String BROADCAST_TOPIC = "all";
+
+    private static final int REPORT_BYTES = 100;
+
+    private int reportsSent;
+    private int reportsAcknowledged;
+    private int reportsReceived;
+    private int commandsSent;
+    private int commandsReceived;
+    private int broadcastsReceived;
+
+    /** The last status that the backend has received. */
+    boolean shownOnline;
+
+    Device(Network network, String id, String password, boolean enrolled) {
+        super(network, id, password, enrolled);
+    }
+
+    static String idOf(int index) {
+        return "device-" + index;
+    }
+
+    /** The index of the device whose ID ends that topic. */
+    static int indexIn(String topic) {
+        return Integer.parseInt(topic, topic.lastIndexOf('-') + 1, topic.length(), 10);
+    }
+
+    @Override
+    List<String> filters() {
+        return List.of("command/" + id() + "/#", "config/" + id(), BROADCAST_TOPIC);
+    }
+
+    @Override
+    String willTopic() {
+        return "status/" + id();
+    }
+
+    @Override
+    Endpoint endpoint(Network.Node target) {
+        return target.forDevices;
+    }
+
+    @Override
+    void onOnline() {
+        network.tally.online++;
+        publish(new Outbox.Message(willTopic(), "online", true, _ -> {}));
+    }
+
+    @Override
+    void onOffline() {
+        network.tally.online--;
+    }
+
+    /** Skips its turn while it is offline, or its last report is unacknowledged. */
+    void report() {
+        if (isOnline() && reportsAcknowledged == reportsSent) {
+            String payload = network.payload(++reportsSent, REPORT_BYTES);
+            publish(new Outbox.Message("data/" + id(), payload, false, this::reportAcknowledged));
+        }
+    }
+
+    private void reportAcknowledged(long waitMicros) {
+        reportsAcknowledged++;
+        if (waitMicros >= 0) {
+            network.tally.reportWait(waitMicros);
+        }
+    }
+
+    void reportArrived(String payload) {
+        reportsReceived = advance("report", reportsReceived, payload);
+    }
+
+    Outbox.Message nextCommand() {
+        return new Outbox.Message(
+                "command/" + id() + "/set", network.payload(++commandsSent, 0), false, _ -> {});
+    }
+
+    @Override
+    void onMessage(String topic, String payload) {
+        if (topic.equals(BROADCAST_TOPIC)) {
+            broadcastsReceived = advance("broadcast", broadcastsReceived, payload);
+        } else if (topic.equals("command/" + id() + "/set")) {
+            commandsReceived = advance("command", commandsReceived, payload);
+        } else {
+            network.tally.violation("message without a subscription", id() + " got " + topic);
+        }
+    }
+
+    /** QoS 1 may repeat a number, but must not skip one. */
+    private int advance(String kind, int last, String payload) {
+        int number = network.numberOf(payload);
+        if (number > last + 1) {
+            network.tally.violation(kind + " skipped", id() + ": " + number + " after " + last);
+        }
+        return Math.max(last, number);
+    }
+
+    /** What is not yet right for this device, or null. */
+    @Nullable String unsettled(int broadcasts) {
+        if (!isOnline()) {
+            return "is offline";
+        }
+        if (unacknowledged() > 0) {
+            return "waits for a PUBACK";
+        }
+        if (!shownOnline) {
+            return "is shown as offline";
+        }
+        if (reportsReceived < reportsAcknowledged) {
+            return "has an undelivered report";
+        }
+        if (commandsReceived < commandsSent) {
+            return "lacks a command";
+        }
+        return broadcastsReceived < broadcasts ? "lacks a broadcast" : null;
+    }
+}

@@ -1,0 +1,9 @@
+package io.carillon.fleetday.client;
+
+/** A session's connection to a node: a socket, or a virtual connection. */
+interface Link {
+    void send(byte[] packet);
+
+    /** The session gets no further calls from this link. */
+    void close();
+}
