@@ -31,6 +31,18 @@ public enum Metric {
     ADMIN_NOT_ALLOWED(COUNTER, "admin.refused", "cause", "not-allowed", "Rejected admin API calls"),
 
     READY(GAUGE, "ready", "1 while the node is ready; otherwise /health/ready reports the cause"),
+    DEGRADED(
+            GAUGE,
+            "degraded",
+            "1 during a rehearsal, or while the password file cannot be updated"),
+    CONSUMERS_STALLED(
+            GAUGE,
+            "consumers.stalled",
+            "Connected clients that have acknowledged no message for 30 seconds, except workers"),
+    SHARDS_LEADERLESS(
+            GAUGE,
+            "shards.leaderless",
+            "Shards that have had no leader for longer than a failover takes"),
     API_TOKEN_EXPIRY(
             GAUGE,
             "api.token.expiry.timestamp.seconds",
@@ -352,6 +364,18 @@ public enum Metric {
             GAUGE,
             "cluster.shards.without.quorum",
             "Shards of which this node cannot reach a majority of the replicas"),
+    SHARDS_UNDER_REPLICATED(
+            GAUGE,
+            "cluster.shards.under.replicated",
+            "Shards with a replica that is down, not in sync or not yet created"),
+    REPLICAS_MISSING(
+            GAUGE,
+            "cluster.replicas.missing",
+            "How many nodes the cluster lacks for cluster.replicas; nodes that are down still count"),
+    SETTINGS_DIFFERING(
+            GAUGE,
+            "cluster.settings.differing",
+            "Cluster-wide settings that differ between the reachable nodes"),
     CLUSTER_ZONES(GAUGE, "cluster.zones", "Zones with a reachable node; 0 without cluster.zone"),
     SURVIVES_ZONE_LOSS(
             GAUGE,

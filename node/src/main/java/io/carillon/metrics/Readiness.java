@@ -44,6 +44,11 @@ public final class Readiness {
         return Stream.concat(warnings.values().stream(), clusterProblems().stream()).toList();
     }
 
+    /** The warnings that were set under these names. */
+    public List<String> warnings(String... names) {
+        return Stream.of(names).flatMap(name -> Stream.ofNullable(warnings.get(name))).toList();
+    }
+
     /** Sets the source of {@link #clusterProblems}, which must not block. */
     public void watchCluster(Supplier<List<String>> problems) {
         cluster = problems;

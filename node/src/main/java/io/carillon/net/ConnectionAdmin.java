@@ -114,6 +114,21 @@ public final class ConnectionAdmin {
         return open.disconnectHistory().of(clientId);
     }
 
+    /** The client's last accepted connections that have ended, newest first. */
+    public List<DisconnectHistory.Ending> endings(String clientId) {
+        return open.disconnectHistory().connectionsOf(clientId);
+    }
+
+    /** The same of all clients, in no order. */
+    public List<DisconnectHistory.Ending> endings() {
+        return open.disconnectHistory().connections();
+    }
+
+    /** Starts a search for stalled consumers. */
+    public StalledConsumers stalledConsumers() {
+        return new StalledConsumers(open);
+    }
+
     /**
      * Ends a client's connection soon, and tells it why if it can be told.
      *

@@ -59,6 +59,7 @@ import io.carillon.api.between.NodeDescription;
 import io.carillon.api.between.ReadTrace;
 import io.carillon.api.between.VerifyLogin;
 import io.carillon.api.http.HttpListener;
+import io.carillon.api.problem.Renewals;
 import io.carillon.api.server.AdminCounts;
 import io.carillon.api.server.AdminServer;
 import io.carillon.api.server.NodeFanOut;
@@ -80,6 +81,7 @@ import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.NodeKeys;
 import io.carillon.config.schema.BindAddress;
 import io.carillon.metrics.BrokerMetrics;
+import io.carillon.metrics.Metric;
 import io.carillon.net.ConnectionFactory;
 import io.carillon.net.listen.BoundListener;
 import io.carillon.net.listen.Listeners;
@@ -107,7 +109,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -347,13 +348,13 @@ record AdminApi(
     }
 
     private void describeHealth(NodeDescription.Builder node) {
-        long leaderless =
-                IntStream.range(0, core.shards().count())
-                        .filter(core.shardDelivery()::isShardUnavailable)
-                        .count();
-        node.addAllWarnings(health.warnings())
-                .setLastBackupSeconds(lastBackup.epochSecond())
-                .setLeaderlessShards((int) leaderless);
+        health.describe(node);
+        node.setLastBackupSeconds(lastBackup.epochSecond())
+                .setLeaderlessShards((int) metrics.value(Metric.SHARDS_LEADERLESS))
+                .setMissingNodes((int) metrics.value(Metric.REPLICAS_MISSING));
+        certificates
+                .presented()
+                .forEach((section, each) -> node.putCertificates(section, Renewals.describe(each)));
     }
 
     private Handlers handlers() {

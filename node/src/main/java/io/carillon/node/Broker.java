@@ -2,8 +2,10 @@ package io.carillon.node;
 
 import io.carillon.admin.backup.LastBackup;
 import io.carillon.admin.health.HealthMonitor;
+import io.carillon.admin.health.NodeEvidence;
 import io.carillon.admin.token.StoredTokens;
 import io.carillon.api.server.AdminCounts;
+import io.carillon.auth.stored.PasswordFileEdits;
 import io.carillon.bridge.Bridges;
 import io.carillon.bridge.TcpNetwork;
 import io.carillon.certificate.CertificateChecks;
@@ -13,12 +15,14 @@ import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.cluster.PeerTlsConfig;
 import io.carillon.config.node.CanaryKeys;
 import io.carillon.config.node.MqttKeys;
+import io.carillon.config.node.NodeKeys;
 import io.carillon.config.node.StorageKeys;
 import io.carillon.loop.AnyThread;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Metric;
 import io.carillon.metrics.PrometheusPage;
 import io.carillon.net.ConnectionFactory;
+import io.carillon.net.StalledConsumers;
 import io.carillon.net.listen.BoundListener;
 import io.carillon.net.listen.IoLoops;
 import io.carillon.net.listen.Listeners;
@@ -64,6 +68,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -167,9 +172,18 @@ public final class Broker implements AutoCloseable {
                                         new HeapPressure(),
                                         core.deliveryLoops())
                                 .start(ioLoops.group()));
+        StalledConsumers stalled = connections.admin().stalledConsumers();
         BrokerMetrics.Builder counted =
                 clients.counters(listenCounts)
                         .read(Metric.LOG_LINES_LOST, logLinesLost)
+                        .read(Metric.CONSUMERS_STALLED, stalled::count)
+                        .read(Metric.DEGRADED, () -> degradations(core).isEmpty() ? 0 : 1)
+                        .read(
+                                Metric.SHARDS_LEADERLESS,
+                                () ->
+                                        IntStream.range(0, core.shards().count())
+                                                .filter(core.shardDelivery()::isShardUnavailable)
+                                                .count())
                         .read(Metric.LAST_BACKUP, lastBackup::epochSecond)
                         .read(Metric.OVERLOAD, () -> overload.relief().value)
                         .read(Metric.ADMIN_UNKNOWN, adminCounts.unknown()::sum)
@@ -207,7 +221,10 @@ public final class Broker implements AutoCloseable {
                                             deployment.loops().stream()),
                                     deployment::logStats,
                                     loops::delays))
-                    .show(List.of(LoginMetrics.table(core.access().logins())))
+                    .show(
+                            List.of(
+                                    LoginMetrics.table(core.access().logins()),
+                                    LoginMetrics.files(core.access()::fingerprints)))
                     .show(AuthSourceMetrics.tables(core.access().sources().byName()))
                     .show(ProviderMetrics.tables(core.access()::providerStatuses))
                     .show(List.of(BridgeMetrics.table(bridges::states)))
@@ -245,7 +262,18 @@ public final class Broker implements AutoCloseable {
                             lastBackup,
                             parts.add(
                                     "health monitor",
-                                    new HealthMonitor(telemetry.page().orElseThrow())),
+                                    new HealthMonitor(
+                                            telemetry.page().orElseThrow(),
+                                            config.get(NodeKeys.NAME),
+                                            new NodeEvidence(
+                                                    core.readiness(),
+                                                    () -> degradations(core),
+                                                    connections.admin(),
+                                                    stalled,
+                                                    sinks,
+                                                    bridges,
+                                                    core.time()),
+                                            core.time())),
                             opened::get);
             adminAddresses = Optional.of(admin.start(parts));
         }
@@ -283,7 +311,9 @@ public final class Broker implements AutoCloseable {
         certificates.include(open);
         if (telemetry.page().isPresent()) {
             telemetry.show(
-                    List.of(CertificateMetrics.revocationLists(certificates::revocationLists)));
+                    List.of(
+                            CertificateMetrics.revocationLists(certificates::revocationLists),
+                            CertificateMetrics.leaves(certificates::presented)));
         }
         telemetry.ready(certificates::expiries);
 
@@ -292,6 +322,18 @@ public final class Broker implements AutoCloseable {
         serving = deployment.serving().thenCompose(_ -> sinksReady.get());
         over = deployment.stopReason();
         return open;
+    }
+
+    private static List<String> degradations(Core core) {
+        return Stream.concat(
+                        core.readiness().warnings("rehearsal").stream(),
+                        core
+                                .access()
+                                .passwords()
+                                .globalFile()
+                                .map(PasswordFileEdits::error)
+                                .stream())
+                .toList();
     }
 
     private void startCanary(Core core, PrometheusPage page) {

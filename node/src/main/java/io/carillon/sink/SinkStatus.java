@@ -87,6 +87,14 @@ public final class SinkStatus {
         return Optional.ofNullable(conditions.get(index));
     }
 
+    /** Why queues fail. */
+    public Stream<String> errors() {
+        return Stream.concat(
+                        conditions.values().stream().map(Condition::problem),
+                        queues.stream().map(SinkQueueInfo::sourceProblem))
+                .filter(text -> !text.isEmpty());
+    }
+
     public long failingQueues() {
         return Stream.concat(
                         conditions.entrySet().stream()

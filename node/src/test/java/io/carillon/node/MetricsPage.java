@@ -72,7 +72,8 @@ final class MetricsPage {
                 new ArrayList<>(
                         ClusterMetrics.tables(
                                 () -> Map.of(ANY, link),
-                                () -> Collections.singletonMap(ANY, null)));
+                                () -> Collections.singletonMap(ANY, null),
+                                () -> Map.of(ANY, true)));
         tables.addAll(
                 Counters.tables(
                         deliveryLoops,
@@ -84,6 +85,8 @@ final class MetricsPage {
         tables.add(CertificateMetrics.table(() -> Map.of(ANY, Instant.EPOCH)));
         tables.addAll(
                 CanaryMetrics.tables(() -> Collections.singletonMap(ANY, null), new Durations()));
+        tables.add(CertificateMetrics.leaves(() -> Collections.singletonMap(ANY, null)));
+        tables.add(LoginMetrics.files(() -> Map.of(ANY, 0L)));
         tables.add(LoginMetrics.table(new LoginCounts()));
         tables.add(BridgeMetrics.table(() -> Collections.singletonMap(ANY, null)));
         tables.addAll(

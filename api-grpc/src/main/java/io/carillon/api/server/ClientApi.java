@@ -2,6 +2,7 @@ package io.carillon.api.server;
 
 import com.google.protobuf.Message;
 import com.google.rpc.Code;
+import io.carillon.api.ClientStory;
 import io.carillon.api.Refused;
 import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.v1.AddSubscriptionRequest;
@@ -20,6 +21,8 @@ import io.carillon.api.v1.GiveSessionRequest;
 import io.carillon.api.v1.GiveSessionResponse;
 import io.carillon.api.v1.ListClientsRequest;
 import io.carillon.api.v1.ListClientsResponse;
+import io.carillon.api.v1.ListDenialsRequest;
+import io.carillon.api.v1.ListDisconnectsRequest;
 import io.carillon.api.v1.ListLargestQueuesRequest;
 import io.carillon.api.v1.ListQueueRequest;
 import io.carillon.api.v1.ListQueueResponse;
@@ -30,8 +33,12 @@ import io.carillon.api.v1.RemoveSubscriptionRequest;
 import io.carillon.api.v1.RemoveSubscriptionResponse;
 import io.carillon.api.v1.Total;
 import io.carillon.api.v1.WorkQueue;
+import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /** Clients, their sessions and queues. */
 final class ClientApi extends ClientServiceImplBase {
@@ -74,13 +81,53 @@ final class ClientApi extends ClientServiceImplBase {
     }
 
     @Override
+    public void getClientStory(GetClientRequest request, StreamObserver<Client> caller) {
+        Reply.one(caller, () -> story(checked(request.getClientId())));
+    }
+
+    /** Asks in parallel, so that a hung node costs one timeout. */
+    private Client story(String clientId) throws Refused {
+        Executor threads = Context.currentContextExecutor(Thread::startVirtualThread);
+        var disconnects =
+                CompletableFuture.supplyAsync(
+                        () ->
+                                nodes.ask(
+                                        ListDisconnectsRequest.newBuilder()
+                                                .setClientId(clientId)
+                                                .build()),
+                        threads);
+        var denials =
+                CompletableFuture.supplyAsync(
+                        () ->
+                                ClientRecords.denials(
+                                        nodes,
+                                        ListDenialsRequest.newBuilder()
+                                                .setClientId(clientId)
+                                                .build()),
+                        threads);
+        ClientLookup lookup = ClientLookup.of(nodes, List.of(clientId), ALL);
+        Optional<Client> story =
+                ClientStory.of(
+                        lookup.clients().stream()
+                                .findFirst()
+                                .orElse(Client.newBuilder().setClientId(clientId).build()),
+                        lookup.hasAllLeaders() ? "" : nobodyLeads(clientId).getMessage(),
+                        ClientRecords.disconnects(disconnects.join()),
+                        denials.join());
+        return story.isPresent() ? story.get() : find(clientId, lookup);
+    }
+
+    @Override
     public void getClientLimits(
             GetClientLimitsRequest request, StreamObserver<ClientLimits> caller) {
         Reply.one(caller, () -> nodes.ask(nodes.self(), request).getClientLimits());
     }
 
     private Client find(String clientId) throws Refused {
-        ClientLookup lookup = ClientLookup.of(nodes, List.of(clientId), ALL);
+        return find(clientId, ClientLookup.of(nodes, List.of(clientId), ALL));
+    }
+
+    private Client find(String clientId, ClientLookup lookup) throws Refused {
         NodeFanOut.Said said = lookup.said().understood();
         if (!lookup.hasAllLeaders()) {
             throw nobodyLeads(clientId);

@@ -7,9 +7,10 @@ import io.carillon.api.between.DescribeShards;
 import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.NodeDescription;
 import io.carillon.api.between.NodeQuestion;
+import io.carillon.api.problem.FileDrift;
+import io.carillon.api.problem.ProblemList;
 import io.carillon.api.v1.Cluster;
 import io.carillon.api.v1.Node;
-import io.carillon.api.v1.Replica;
 import io.carillon.api.v1.Shard;
 import java.time.Instant;
 import java.util.Collection;
@@ -17,7 +18,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /** Puts together what all nodes say of themselves and of their shards. Blocks. */
 public final class ClusterView {
@@ -37,6 +37,8 @@ public final class ClusterView {
     public Cluster cluster() throws Refused {
         NodeDescription self = nodes.ask(nodes.self(), NODE).getNodeDescription();
         NodeFanOut.Said said = nodes.ask(NODE);
+        List<NodeDescription> described =
+                said.answers().values().stream().map(NodeAnswer::getNodeDescription).toList();
         Map<String, Node> all = new TreeMap<>();
         said.answers()
                 .forEach(
@@ -47,7 +49,7 @@ public final class ClusterView {
                                                 .addAllWarnings(
                                                         FileDrift.warnings(
                                                                 answer.getNodeDescription(),
-                                                                said.answers().values()))
+                                                                described))
                                                 .build()));
         said.refusals().forEach((name, reason) -> all.put(name, missing(name, reason)));
         all.computeIfPresent(nodes.self(), (_, node) -> node.toBuilder().setSelf(true).build());
@@ -67,10 +69,12 @@ public final class ClusterView {
                                         .min()
                                         .orElse(0))
                         .addAllNodes(all.values());
-        return ClusterWarnings.addTo(
-                cluster,
-                said.answers().values().stream().map(NodeAnswer::getNodeDescription).toList(),
-                Instant.now());
+        return ProblemList.addTo(cluster, described, Instant.now());
+    }
+
+    /** How many nodes the cluster lacks for its replication factor. */
+    int missingNodes() throws Refused {
+        return nodes.ask(nodes.self(), NODE).getNodeDescription().getMissingNodes();
     }
 
     private static Node missing(String name, Refused reason) {
@@ -92,12 +96,8 @@ public final class ClusterView {
      * @param node only those of which it has a replica; all if empty
      */
     public List<Shard> shards(String node) {
-        return shards(node, shard -> !shard.getLeader().isEmpty());
-    }
-
-    private List<Shard> shards(String node, Predicate<Shard> settled) {
         ShardTable table = new ShardTable();
-        nodes.askLeaders(SHARDS, responses -> allReport(responses, settled))
+        nodes.askLeaders(SHARDS, ClusterView::allHaveLeaders)
                 .answers()
                 .forEach((name, answer) -> table.add(name, answer.getShardsDescription()));
         return table.shards().stream()
@@ -110,15 +110,10 @@ public final class ClusterView {
                 .toList();
     }
 
-    /** All shards, after a brief wait for the followers of new leaders. */
-    public List<Shard> settledShards() {
-        return shards("", shard -> shard.getReplicasList().stream().allMatch(Replica::getInSync));
-    }
-
-    private static boolean allReport(Collection<NodeAnswer> responses, Predicate<Shard> state) {
+    private static boolean allHaveLeaders(Collection<NodeAnswer> responses) {
         return responses.stream()
                 .flatMap(each -> each.getShardsDescription().getShardsList().stream())
-                .allMatch(state);
+                .noneMatch(shard -> shard.getLeader().isEmpty());
     }
 
     /** One shard. */

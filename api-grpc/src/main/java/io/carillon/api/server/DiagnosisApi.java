@@ -1,8 +1,6 @@
 package io.carillon.api.server;
 
-import com.google.protobuf.util.Timestamps;
 import io.carillon.api.between.SumHistory;
-import io.carillon.api.v1.Decision;
 import io.carillon.api.v1.DiagnosisServiceGrpc.DiagnosisServiceImplBase;
 import io.carillon.api.v1.ExplainRequest;
 import io.carillon.api.v1.Explanation;
@@ -17,7 +15,6 @@ import io.carillon.api.v1.TopRequest;
 import io.carillon.api.v1.TraceEvent;
 import io.carillon.api.v1.TraceRequest;
 import io.grpc.stub.StreamObserver;
-import java.util.Comparator;
 
 /** The calls for explain, trace and top. */
 final class DiagnosisApi extends DiagnosisServiceImplBase {
@@ -53,40 +50,12 @@ final class DiagnosisApi extends DiagnosisServiceImplBase {
     @Override
     public void listDisconnects(
             ListDisconnectsRequest request, StreamObserver<ListDisconnectsResponse> caller) {
-        Reply.one(
-                caller,
-                () -> {
-                    NodeFanOut.Said said = nodes.ask(request).understood();
-                    return ListDisconnectsResponse.newBuilder()
-                            .addAllDisconnects(
-                                    said.answers().values().stream()
-                                            .flatMap(
-                                                    answer ->
-                                                            answer
-                                                                    .getDisconnects()
-                                                                    .getDisconnectsList()
-                                                                    .stream())
-                                            .sorted(
-                                                    Comparator.comparing(
-                                                            Decision::getTime,
-                                                            Timestamps.comparator().reversed()))
-                                            .toList())
-                            .build();
-                });
+        Reply.one(caller, () -> ClientRecords.disconnects(nodes.ask(request).understood()));
     }
 
     @Override
     public void listDenials(
             ListDenialsRequest request, StreamObserver<ListDenialsResponse> caller) {
-        Reply.one(caller, () -> denials(request));
-    }
-
-    private ListDenialsResponse denials(ListDenialsRequest request) {
-        var responses = nodes.ask(request);
-        return NewestDenials.of(
-                        responses.answers().values().stream()
-                                .flatMap(each -> each.getDenials().getDenialsList().stream()))
-                .addAllMissingNodes(responses.refusals().keySet())
-                .build();
+        Reply.one(caller, () -> ClientRecords.denials(nodes, request));
     }
 }

@@ -42,9 +42,9 @@ final class MessageExplanation {
     Explanation explain() {
         paths.answers().values().forEach(path -> steps.addAll(path.getStepsList()));
         Optional<String> publisher = paths.find(MessagePath::getHasPublisher);
-        if (!asked.getPublisher().isEmpty() && publisher.isEmpty()) {
-            publisherIsAway();
-        }
+        boolean checked =
+                publisher.isPresent()
+                        || (!asked.getPublisher().isEmpty() && checkOfflinePublisher());
         Optional<String> home = paths.find(MessagePath::hasSession);
         if (home.isEmpty()) {
             nobodyHasASession();
@@ -57,12 +57,17 @@ final class MessageExplanation {
         return Explanation.newBuilder()
                 .setArrives(home.isPresent() && first(Outcome.STOPS).isEmpty())
                 .setSummary(summary())
+                .setPublisherChecked(checked)
                 .addAllSteps(steps)
                 .addAllRecent(paths.recent())
                 .build();
     }
 
-    private void publisherIsAway() {
+    /** Returns false if nothing is known against the publisher, which proves nothing. */
+    private boolean checkOfflinePublisher() {
+        if (steps.addAll(paths.offlinePublisher())) {
+            return true;
+        }
         String publisher = asked.getPublisher();
         for (Decision each : paths.recent()) {
             if (each.getOutcome().equals("not-authorized")
@@ -72,7 +77,7 @@ final class MessageExplanation {
                         Outcome.STOPS,
                         "the publisher has disconnected, and its messages were " + each.getText(),
                         "Check the topic that the publisher uses, and its ACL rules");
-                return;
+                return true;
             }
         }
         add(
@@ -85,6 +90,7 @@ final class MessageExplanation {
                         + asked.getTopic()
                         + " cannot be checked",
                 "Connect the publisher and try again");
+        return false;
     }
 
     private void nobodyHasASession() {
@@ -146,7 +152,11 @@ final class MessageExplanation {
             return message + " may not reach " + client + ": " + unknown.get().getText();
         }
         String change = first(Outcome.CHANGES).map(step -> ", but " + step.getText()).orElse("");
-        return message + " reaches " + client + change;
+        return message
+                + " reaches "
+                + client
+                + change
+                + (asked.getPublisher().isEmpty() ? "; no publisher was checked" : "");
     }
 
     private Optional<Step> first(Outcome outcome) {

@@ -6,9 +6,11 @@ import io.carillon.api.between.FollowMessage;
 import io.carillon.api.between.MessagePath;
 import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.NodeQuestion;
+import io.carillon.api.between.OfflinePublisher;
 import io.carillon.api.between.SessionHere;
 import io.carillon.api.v1.Decision;
 import io.carillon.api.v1.ExplainRequest;
+import io.carillon.api.v1.Step;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -82,6 +84,15 @@ record NodePaths(Map<String, MessagePath> answers, Map<String, Refused> silent) 
                 .sorted(Comparator.comparingLong(NodePaths::millis).reversed())
                 .limit(RECENT_MAX)
                 .toList();
+    }
+
+    /** The checks of an offline publisher, by the node that saw it last. */
+    List<Step> offlinePublisher() {
+        return answers.values().stream()
+                .map(MessagePath::getOfflinePublisher)
+                .max(Comparator.comparingLong(OfflinePublisher::getSeenMillis))
+                .map(OfflinePublisher::getStepsList)
+                .orElse(List.of());
     }
 
     /** Why a client is not connected, as half a sentence; empty if nobody knows. */

@@ -109,6 +109,7 @@ public final class Explainer {
         if (id == null || state == null) {
             if (id != null) {
                 ended(id, path);
+                path.setOfflinePublisher(pastClients().check(id));
             }
             return;
         }
@@ -285,7 +286,13 @@ public final class Explainer {
     public ListDisconnectsResponse disconnects(String clientId) {
         MessagePath.Builder path = MessagePath.newBuilder();
         ended(clientId, path);
-        return ListDisconnectsResponse.newBuilder().addAllDisconnects(path.getEndsList()).build();
+        var response = ListDisconnectsResponse.newBuilder().addAllDisconnects(path.getEndsList());
+        pastClients().describe(clientId, response);
+        return response.build();
+    }
+
+    private PastClients pastClients() {
+        return new PastClients(node, connections, shards, access);
     }
 
     private void ended(String clientId, MessagePath.Builder path) {

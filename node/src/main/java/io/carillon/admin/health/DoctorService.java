@@ -2,8 +2,10 @@ package io.carillon.admin.health;
 
 import io.carillon.admin.reply.Handlers;
 import io.carillon.api.Refused;
+import io.carillon.api.problem.Causes;
+import io.carillon.api.problem.Findings;
+import io.carillon.api.problem.ProblemList;
 import io.carillon.api.server.ClusterView;
-import io.carillon.api.server.Findings;
 import io.carillon.api.server.NodeFanOut;
 import io.carillon.api.server.Reply;
 import io.carillon.api.v1.Checkup;
@@ -12,8 +14,10 @@ import io.carillon.api.v1.DoctorServiceGrpc;
 import io.carillon.api.v1.Finding;
 import io.carillon.api.v1.GetCheckupRequest;
 import io.carillon.api.v1.GetNodeReportRequest;
+import io.carillon.api.v1.ListProblemsRequest;
 import io.carillon.api.v1.Node;
 import io.carillon.api.v1.NodeReport;
+import io.carillon.api.v1.Problems;
 import io.grpc.stub.StreamObserver;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
@@ -48,6 +52,20 @@ public final class DoctorService extends DoctorServiceGrpc.DoctorServiceImplBase
     }
 
     @Override
+    public void listProblems(ListProblemsRequest request, StreamObserver<Problems> caller) {
+        Reply.one(
+                caller,
+                () -> {
+                    Cluster cluster = new ClusterView(nodes).cluster();
+                    return Problems.newBuilder()
+                            .addAllCurrent(ProblemList.current(cluster))
+                            .addAllEnded(cluster.getEndedProblemsList())
+                            .setHistorySince(cluster.getProblemsSince())
+                            .build();
+                });
+    }
+
+    @Override
     public void getCheckup(GetCheckupRequest request, StreamObserver<Checkup> caller) {
         Reply.one(caller, () -> checkup(request));
     }
@@ -61,11 +79,12 @@ public final class DoctorService extends DoctorServiceGrpc.DoctorServiceImplBase
     /** Asks in parallel, so that a hung node costs one timeout. */
     private Checkup checkup(GetCheckupRequest request) throws Refused {
         ClusterView view = new ClusterView(nodes);
-        var shards = CompletableFuture.supplyAsync(view::settledShards, Thread::startVirtualThread);
+        var shards =
+                CompletableFuture.supplyAsync(() -> view.shards(""), Thread::startVirtualThread);
         var checks =
                 CompletableFuture.supplyAsync(() -> nodes.ask(request), Thread::startVirtualThread);
         Cluster cluster = view.cluster();
-        List<Finding> found = new ArrayList<>(cluster.getWarningsList());
+        List<Finding> found = new ArrayList<>();
         found.addAll(ClusterChecklist.check(cluster, shards.join()));
         for (Node node : cluster.getNodesList()) {
             var response = checks.join().answers().get(node.getName());
@@ -80,7 +99,28 @@ public final class DoctorService extends DoctorServiceGrpc.DoctorServiceImplBase
                                                     "The node was not checked: it did not respond, or runs an earlier release.",
                                                     "Start or upgrade it, then repeat the check."))));
         }
-        return Checkup.newBuilder().addAllFindings(Findings.merge(found)).build();
+        return Checkup.newBuilder()
+                .addAllFindings(withProblems(ProblemList.current(cluster), found))
+                .addAllEndedProblems(cluster.getEndedProblemsList())
+                .build();
+    }
+
+    /** Leaves out the checklist items that a problem already reports or explains. */
+    private static List<Finding> withProblems(List<Finding> problems, List<Finding> checklist) {
+        List<Finding> all = new ArrayList<>(problems);
+        checklist.stream()
+                .filter(item -> problems.stream().noneMatch(each -> reports(each, item)))
+                .forEach(all::add);
+        return Findings.merge(Causes.roots(all));
+    }
+
+    private static boolean reports(Finding problem, Finding item) {
+        return problem.getId().equals(item.getId())
+                && problem.getNodesList().containsAll(item.getNodesList())
+                && problem.getSubjectsList().stream()
+                        .filter(each -> each.getKind().equals("certificate"))
+                        .limit(1)
+                        .allMatch(each -> item.getMessage().startsWith(each.getName()));
     }
 
     private static String threads() {

@@ -1,10 +1,16 @@
 package io.carillon.admin.health;
 
-import io.carillon.api.server.Findings;
+import com.google.protobuf.util.Timestamps;
+import io.carillon.api.between.NodeDescription;
+import io.carillon.api.between.Observation;
+import io.carillon.api.problem.ClusterProblems;
+import io.carillon.api.problem.Findings;
+import io.carillon.api.problem.Observations;
 import io.carillon.api.v1.Finding;
 import io.carillon.loop.AnyThread;
 import io.carillon.metrics.PrometheusPage;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -24,7 +30,7 @@ import org.slf4j.LoggerFactory;
 @AnyThread
 public final class HealthMonitor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.admin");
-    private static final long INTERVAL_SECONDS = 15;
+    private static final long INTERVAL_SECONDS = 5;
     private static final long WAIT_MILLIS = 500;
     private static final long PAGE_WAIT_SECONDS = 4;
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -34,11 +40,20 @@ public final class HealthMonitor implements AutoCloseable {
     private final ScheduledThreadPoolExecutor thread =
             new ScheduledThreadPoolExecutor(
                     1, Thread.ofPlatform().name("health").daemon().factory());
-    private volatile List<Finding> latest = List.of();
+    private final String node;
+    private final Evidence evidence;
+    private final InstantSource clock;
+    private final Instant began;
+    private final ProblemLog log = new ProblemLog();
+    private volatile List<Observation> latest = List.of();
     private Future<?> refresh = CompletableFuture.completedFuture(true);
     private long refreshNanos = System.nanoTime() - FRESH_NANOS;
 
-    public HealthMonitor(PrometheusPage page) {
+    public HealthMonitor(PrometheusPage page, String node, Evidence evidence, InstantSource clock) {
+        this.node = node;
+        this.evidence = evidence;
+        this.clock = clock;
+        this.began = clock.instant();
         this.page = page;
         thread.setRemoveOnCancelPolicy(true);
         var _ =
@@ -48,7 +63,10 @@ public final class HealthMonitor implements AutoCloseable {
 
     static List<WarningRule> rules() {
         return Stream.of(
+                        ClusterWarnings.nodes(),
+                        ClusterWarnings.replicas(),
                         ConnectionWarnings.rules(),
+                        ConnectionWarnings.clients(),
                         MessageWarnings.lost(),
                         MessageWarnings.rejected(),
                         MessageWarnings.late(),
@@ -56,13 +74,34 @@ public final class HealthMonitor implements AutoCloseable {
                         IntegrationWarnings.bridges(),
                         IntegrationWarnings.workQueues(),
                         ResourceWarnings.expiry(),
-                        ResourceWarnings.capacity())
+                        ResourceWarnings.capacity(),
+                        ResourceWarnings.performance())
                 .flatMap(List::stream)
                 .toList();
     }
 
-    /** The current warnings, or the previous ones if the metrics are slow to read. Blocks. */
-    public List<Finding> warnings() {
+    /** Adds the node's current and ended problems. Blocks. */
+    public void describe(NodeDescription.Builder description) {
+        List<Observation> problems = problems();
+        description
+                .addAllProblems(problems)
+                .setProblemsSince(Timestamps.fromMillis(began.toEpochMilli()));
+        // Earlier releases derive the cluster's problems themselves, and add the node's name.
+        problems.stream()
+                .map(Observation::getFinding)
+                .filter(each -> !each.hasEnded() && each.getSeverity() != Finding.Severity.ADVICE)
+                .filter(
+                        each ->
+                                ClusterProblems.ALL.stream()
+                                        .noneMatch(derived -> derived.getId().equals(each.getId())))
+                .forEach(
+                        each ->
+                                description.addWarnings(
+                                        each.toBuilder().clearNodes().clearSince()));
+    }
+
+    /** The previous ones, if the metrics are slow to read. */
+    private List<Observation> problems() {
         try {
             refresh().get(WAIT_MILLIS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
@@ -102,15 +141,18 @@ public final class HealthMonitor implements AutoCloseable {
                             page.samples(),
                             TimeUnit.NANOSECONDS.toSeconds(System.nanoTime()),
                             Instant.now().getEpochSecond());
-            latest = rules.stream().flatMap(rule -> rule.evaluate(reading)).toList();
+            List<Observation> current =
+                    rules.stream().flatMap(rule -> rule.evaluate(reading, node, evidence)).toList();
+            boolean ready = !Signal.metric("carillon_ready").above(0).read(reading).isEmpty();
+            latest = log.update(current, ready, clock.instant());
         } catch (RuntimeException e) {
             LOG.error("cannot evaluate the warnings", e);
-            latest =
-                    List.of(
-                            Findings.warning(
-                                    "NotChecked",
-                                    "The node cannot read its own metrics.",
-                                    "Report the error in its log."));
+            Finding failure =
+                    Findings.warning(
+                            "NotChecked",
+                            "The node cannot read its own metrics.",
+                            "Report the error in its log.");
+            latest = List.of(Observations.of(failure.toBuilder().addNodes(node).build(), "", 0));
         }
     }
 

@@ -1,10 +1,10 @@
 package io.carillon.admin.health;
 
-import static io.carillon.api.server.Findings.advice;
-import static io.carillon.api.server.Findings.warning;
+import static io.carillon.api.problem.Findings.advice;
+import static io.carillon.api.problem.Findings.warning;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.carillon.api.server.Findings;
+import io.carillon.api.problem.Findings;
 import io.carillon.api.v1.Finding;
 import io.carillon.auth.acl.AclFile;
 import io.carillon.auth.stored.AccessPolicy;

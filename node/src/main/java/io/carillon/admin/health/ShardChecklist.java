@@ -1,7 +1,7 @@
 package io.carillon.admin.health;
 
-import static io.carillon.api.server.Findings.advice;
-import static io.carillon.api.server.Findings.warning;
+import static io.carillon.api.problem.Findings.advice;
+import static io.carillon.api.problem.Findings.warning;
 
 import io.carillon.api.v1.Cluster;
 import io.carillon.api.v1.Finding;

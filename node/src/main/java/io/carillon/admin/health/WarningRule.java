@@ -1,47 +1,92 @@
 package io.carillon.admin.health;
 
-import io.carillon.api.server.Findings;
+import io.carillon.api.between.Observation;
+import io.carillon.api.problem.ClusterProblems;
+import io.carillon.api.problem.Findings;
+import io.carillon.api.problem.Observations;
 import io.carillon.api.v1.Finding;
 import java.time.Instant;
 import java.util.stream.Stream;
 
 /**
- * Reports a finding for each subject of a signal.
+ * Reports a problem for each subject of a signal.
  *
- * @param alert the name of the matching Prometheus alert
- * @param message may contain {subject}, and the signal as {value} or as {time}
+ * @param problem its message may contain {subject}, and the signal as {value}, {count} or {time}
+ * @param subjectKind what the signal's subjects are, if there is a page or command for them
  */
-record WarningRule(
-        String alert, Finding.Severity severity, Signal signal, String message, String fix) {
+record WarningRule(Finding problem, Signal signal, Scope scope, String subjectKind) {
     private static final int SUBJECTS_MAX = 20;
     private static final int SUBJECT_LENGTH_MAX = 200;
 
+    /** Which nodes have the problem. */
+    enum Scope {
+        THIS_NODE,
+        SUBJECT,
+        CLUSTER
+    }
+
+    static WarningRule of(Finding problem, Signal signal) {
+        return new WarningRule(problem, signal, Scope.THIS_NODE, "");
+    }
+
     static WarningRule critical(String alert, Signal signal, String message, String fix) {
-        return new WarningRule(alert, Finding.Severity.CRITICAL, signal, message, fix);
+        return of(Findings.problem(Finding.Severity.CRITICAL, alert, message, "", fix), signal);
     }
 
     static WarningRule warning(String alert, Signal signal, String message, String fix) {
-        return new WarningRule(alert, Finding.Severity.WARNING, signal, message, fix);
+        return of(Findings.problem(Finding.Severity.WARNING, alert, message, "", fix), signal);
     }
 
-    Stream<Finding> evaluate(Reading reading) {
+    /** For what also happens in a healthy cluster. */
+    static WarningRule notice(String alert, Signal signal, String message, String fix) {
+        return of(Findings.problem(Finding.Severity.ADVICE, alert, message, "", fix), signal);
+    }
+
+    /** What users notice. */
+    WarningRule effect(String text) {
+        return new WarningRule(
+                problem.toBuilder().setEffect(text).build(), signal, scope, subjectKind);
+    }
+
+    WarningRule about(String kind) {
+        return new WarningRule(problem, signal, scope, kind);
+    }
+
+    WarningRule scope(Scope nodes) {
+        return new WarningRule(problem, signal, nodes, subjectKind);
+    }
+
+    WarningRule id(String released) {
+        return new WarningRule(
+                ClusterProblems.withId(released, problem), signal, scope, subjectKind);
+    }
+
+    Stream<Observation> evaluate(Reading reading, String node, Evidence evidence) {
         return signal.read(reading).entrySet().stream()
                 .limit(SUBJECTS_MAX)
-                .map(
-                        each ->
-                                Findings.of(
-                                        severity,
-                                        alert,
-                                        describe(each.getKey(), Math.round(each.getValue())),
-                                        fix));
+                .map(each -> observe(each.getKey(), Math.round(each.getValue()), node, evidence));
     }
 
-    private String describe(String subject, long value) {
-        String text =
-                message.contains("{time}")
-                        ? message.replace("{time}", Instant.ofEpochSecond(value).toString())
-                        : message.replace("{value}", Long.toString(value));
-        return text.replace(
-                "{subject}", subject.substring(0, Math.min(subject.length(), SUBJECT_LENGTH_MAX)));
+    private Observation observe(String subject, long value, String node, Evidence evidence) {
+        Finding.Builder found = problem.toBuilder();
+        switch (scope) {
+            case THIS_NODE -> found.addNodes(node);
+            case SUBJECT -> found.addNodes(subject);
+            case CLUSTER -> {}
+        }
+        if (subjectKind.equals("node") && subject.isEmpty()) {
+            found.addSubjects(Findings.subject(subjectKind, node));
+        } else if (!subjectKind.isEmpty()) {
+            found.addSubjects(Findings.subject(subjectKind, subject));
+        }
+        if (found.getMessage().contains("{time}")) {
+            found.setMessage(
+                    found.getMessage().replace("{time}", Instant.ofEpochSecond(value).toString()));
+        }
+        evidence.addTo(found, subject);
+        return Observations.of(
+                found.build(),
+                subject.substring(0, Math.min(subject.length(), SUBJECT_LENGTH_MAX)),
+                value);
     }
 }

@@ -8,6 +8,7 @@ import io.carillon.api.v1.ListDenialsRequest;
 import io.carillon.api.v1.ListDenialsResponse;
 import io.carillon.net.ConnectionAdmin;
 import io.carillon.net.connection.DenialHistory;
+import io.carillon.session.DropRecord;
 import java.util.Locale;
 import java.util.stream.Stream;
 
@@ -19,8 +20,13 @@ public record NodeDenials(String node, ConnectionAdmin connections) {
 
     private ListDenialsResponse list(ListDenialsRequest request) {
         String text = request.getSearch().toLowerCase(Locale.ROOT);
+        String client = DropRecord.shortened(request.getClientId());
         return NewestDenials.of(
                         connections.denials().stream()
+                                .filter(
+                                        each ->
+                                                client.isEmpty()
+                                                        || each.attempt().clientId().equals(client))
                                 .map(this::describe)
                                 .filter(each -> contains(each, text)))
                 .build();

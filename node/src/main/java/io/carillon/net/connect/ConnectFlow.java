@@ -532,7 +532,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
         return negotiated == null
                 ? null
                 : new DisconnectHistory.Ending(
-                        negotiated.clientId(), null, false, reason, cause, nowMillis);
+                        negotiated.clientId(), reason, cause, nowMillis, null);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.carillon.net.connect;
 
 import io.carillon.admission.Admission;
+import io.carillon.admission.Principals;
 import io.carillon.auth.Identity;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.OnEventLoop;
@@ -433,8 +434,20 @@ public final class ConnectedStage implements Stage {
 
     @Override
     public DisconnectHistory.Ending ending(ReasonCode reason, String cause, long nowMillis) {
-        return new DisconnectHistory.Ending(
-                client.id(), client.identity().userName(), true, reason, cause, nowMillis);
+        Identity identity = client.identity();
+        var login =
+                new DisconnectHistory.Login(
+                        Principals.ofAuthor(broker.access(), identity),
+                        identity.listener(),
+                        identity.address(),
+                        sinceMillis);
+        return new DisconnectHistory.Ending(client.id(), reason, cause, nowMillis, login);
+    }
+
+    /** For how many seconds it has acknowledged nothing, if it is stalled; else 0. */
+    @AnyThread
+    public long stalledSeconds() {
+        return connection.out().stalledSeconds();
     }
 
     /** How it stands, and what that message would meet. */

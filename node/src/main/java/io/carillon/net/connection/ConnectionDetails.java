@@ -54,6 +54,10 @@ public final class ConnectionDetails {
         if (connection.out().congested()) {
             reasons.add(WRITES_PAUSED);
         }
+        long stalled = connection.out().stalledSeconds();
+        if (stalled > 0) {
+            reasons.add("stuck consumer: it has acknowledged no message for " + stalled + " s");
+        }
         return reasons;
     }
 }

@@ -60,6 +60,9 @@ public final class Outbound implements TurnWriter {
     /** Null until the first message, and for clients without a socket of their own. */
     private @Nullable SendPacer pacer;
 
+    private @Nullable AcknowledgementWait acknowledgements;
+    private boolean acknowledgesLate;
+
     private boolean paced;
     private int windowKeepAliveSeconds;
 
@@ -113,6 +116,7 @@ public final class Outbound implements TurnWriter {
 
     /** For a client whose acknowledgements say nothing about its link. */
     public void removeByteWindow() {
+        acknowledgesLate = true;
         windowKeepAliveSeconds = 0;
         if (pacer != null) {
             pacer.removeWindow();
@@ -126,9 +130,29 @@ public final class Outbound implements TurnWriter {
 
     /** Sees each packet from the client. */
     void received(Packet packet) {
-        if (pacer != null && (packet instanceof Puback || packet instanceof Pubrec)) {
+        boolean acknowledges = packet instanceof Puback || packet instanceof Pubrec;
+        if (pacer != null && acknowledges) {
             pacer.acknowledged();
         }
+        if (acknowledgements != null && acknowledges) {
+            acknowledgements.acknowledged(nowNanos());
+        } else if (acknowledgements != null) {
+            acknowledgements.heard();
+        }
+    }
+
+    /** For how many seconds the client has acknowledged nothing, if it is stalled; else 0. */
+    @AnyThread
+    public long stalledSeconds() {
+        AcknowledgementWait wait = acknowledgements;
+        return wait == null || acknowledgesLate || closed ? 0 : wait.stalledSeconds(nowNanos());
+    }
+
+    private void awaitAcknowledgement() {
+        if (acknowledgements == null) {
+            acknowledgements = new AcknowledgementWait();
+        }
+        acknowledgements.sent(nowNanos());
     }
 
     /** Roughly the unsent responses, and the one batch of messages ahead of them. */
@@ -178,6 +202,9 @@ public final class Outbound implements TurnWriter {
         }
         deliveryLoop.sent().add(packet);
         time(packet);
+        if (paced && packet instanceof Publish publish && publish.qos().acknowledged()) {
+            awaitAcknowledgement();
+        }
         if (buffer != null && buffer.readableBytes() >= batchBytes()) {
             sendBuffer();
         }

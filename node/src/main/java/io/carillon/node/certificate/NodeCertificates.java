@@ -9,6 +9,7 @@ import io.carillon.watch.FileWatch;
 import io.carillon.watch.Reloadable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -108,6 +109,17 @@ public final class NodeCertificates implements Reloadable, AutoCloseable {
                     .forEach((name, loaded) -> all.put("listeners." + name + ".tls", loaded));
         }
         endpoints.forEach(each -> all.put(each.name, each.loaded));
+        return all;
+    }
+
+    /** The certificates that the node presents, by configuration section. Does not block. */
+    public Map<String, X509Certificate> presented() {
+        Map<String, X509Certificate> all = new HashMap<>();
+        loaded().forEach(
+                        (name, loaded) ->
+                                loaded.chain().stream()
+                                        .findFirst()
+                                        .ifPresent(own -> all.put(name, own)));
         return all;
     }
 

@@ -274,7 +274,7 @@ public final class ClusterCore {
         return settings.zone();
     }
 
-    private Set<NodeId> counted() {
+    Set<NodeId> counted() {
         Scaling scales = scaling();
         return scales == null ? Set.of() : scales.counted();
     }

@@ -80,6 +80,9 @@ public final class ClusterMetrics {
         metrics.read(Metric.CLUSTER_NODES, ofMembers(each -> each.present().size()))
                 .read(Metric.CLUSTER_NODES_EXPECTED, ofMembers(Members::size))
                 .read(Metric.CLUSTER_MAJORITY, ofMembers(each -> each.hasMajority() ? 1 : 0))
+                .read(
+                        Metric.SETTINGS_DIFFERING,
+                        ofMembers(each -> each.settings().differences().size()))
                 .read(Metric.CLUSTER_READY, this::ready)
                 .read(Metric.CLUSTER_DRAINED, () -> of(monitor, each -> each.isDrained() ? 1 : 0))
                 .read(Metric.CLUSTER_SLOW, () -> of(health, each -> each.own().slow() ? 1 : 0))
@@ -105,14 +108,25 @@ public final class ClusterMetrics {
     }
 
     /** The numbers of which there is one for each peer, or for each shard. */
-    List<Table> tables(Supplier<List<Ownership>> shards) {
-        return tables(() -> linksByPeer(shards.get()), this::replicasByShard);
+    List<Table> tables(Supplier<List<Ownership>> shards, Supplier<Map<String, Boolean>> nodes) {
+        return tables(() -> linksByPeer(shards.get()), this::replicasByShard, nodes);
     }
 
     /** The same of any source. */
     public static List<Table> tables(
-            Supplier<Map<String, LinkStats>> peers, Supplier<Map<String, ReplicaStats>> shards) {
-        return List.of(peers(peers), roundTrips(peers), shards(shards));
+            Supplier<Map<String, LinkStats>> peers,
+            Supplier<Map<String, ReplicaStats>> shards,
+            Supplier<Map<String, Boolean>> nodes) {
+        return List.of(
+                peers(peers),
+                roundTrips(peers),
+                shards(shards),
+                new MeterTable<>("peer", nodes)
+                        .with(
+                                GAUGE,
+                                "cluster.member.up",
+                                "1 while a node of the cluster is reachable; a removed node has no series",
+                                up -> up ? 1 : 0));
     }
 
     private static DurationTable roundTrips(Supplier<Map<String, LinkStats>> source) {

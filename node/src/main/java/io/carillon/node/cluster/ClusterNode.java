@@ -255,6 +255,8 @@ public final class ClusterNode implements Deployment {
                 Metric.CLUSTER_NODES_LINKED,
                 () -> Optional.ofNullable(member).map(Membership::linkedCount).orElse(0));
         metrics.read(Metric.SHARDS_WITHOUT_QUORUM, () -> core.health().quorums().lost().size());
+        metrics.read(Metric.SHARDS_UNDER_REPLICATED, () -> redundancy().underReplicatedShards());
+        metrics.read(Metric.REPLICAS_MISSING, () -> redundancy().missingNodes());
         metrics.read(Metric.CLUSTER_ZONES, () -> core.health().zones().zones().size());
         metrics.read(
                 Metric.SURVIVES_ZONE_LOSS, () -> core.health().zones().survivesZoneLoss() ? 1 : 0);
@@ -262,7 +264,12 @@ public final class ClusterNode implements Deployment {
 
     @Override
     public List<Table> tables() {
-        return core.figures().tables(() -> core.leaders().all());
+        return core.figures().tables(() -> core.leaders().all(), () -> redundancy().members());
+    }
+
+    private Redundancy redundancy() {
+        return new Redundancy(
+                core.counted(), core.health(), setup.config().get(ClusterKeys.REPLICAS));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.carillon.metrics.MeterTable;
 import io.carillon.metrics.Metric;
 import io.carillon.metrics.Table;
 import io.carillon.net.listen.tls.CrlValidity;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -33,5 +34,14 @@ public final class CertificateMetrics {
                         "tls.expiry.timestamp.seconds",
                         "Expiry of the certificate chain of a configuration section, or with .ca of its CAs, in Unix time",
                         Instant::getEpochSecond);
+    }
+
+    public static Table leaves(Supplier<Map<String, X509Certificate>> certificates) {
+        return new MeterTable<>("certificate", certificates)
+                .with(
+                        Metric.Kind.GAUGE,
+                        "tls.leaf.expiry.timestamp.seconds",
+                        "Expiry of the certificate that the node presents, without its chain, in Unix time",
+                        each -> each.getNotAfter().toInstant().getEpochSecond());
     }
 }

@@ -3,9 +3,12 @@ package io.carillon.node.telemetry;
 import io.carillon.auth.password.LoginCounts;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.DurationTable;
+import io.carillon.metrics.MeterTable;
 import io.carillon.metrics.Metric;
 import io.carillon.metrics.Table;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /** Binds the metrics of log-ins with a password. */
 public final class LoginMetrics {
@@ -24,5 +27,15 @@ public final class LoginMetrics {
                 "password.check.seconds",
                 "Time to hash and verify a password, excluding queueing",
                 () -> List.of(logins.checks()));
+    }
+
+    /** Only 16 bits, so that the unauthenticated page does not help to guess a file's content. */
+    public static Table files(Supplier<Map<String, Long>> fingerprints) {
+        return new MeterTable<>("file", fingerprints)
+                .with(
+                        Metric.Kind.GAUGE,
+                        "access.file.fingerprint",
+                        "A short hash of the password or ACL file of a configuration key, to compare nodes",
+                        fingerprint -> fingerprint & 0xFFFF);
     }
 }

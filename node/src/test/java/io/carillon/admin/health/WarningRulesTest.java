@@ -3,6 +3,8 @@ package io.carillon.admin.health;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.api.between.Observation;
+import io.carillon.api.problem.Causes;
 import io.carillon.api.v1.Finding;
 import io.carillon.metrics.Sample;
 import java.io.IOException;
@@ -139,9 +141,16 @@ final class WarningRulesTest {
                             60L * minute,
                             60L * minute);
             ids =
-                    rules.stream()
-                            .flatMap(rule -> rule.evaluate(reading))
-                            .map(Finding::getId)
+                    Causes.roots(
+                                    rules.stream()
+                                            .flatMap(
+                                                    rule ->
+                                                            rule.evaluate(
+                                                                    reading, "n1", (_, _) -> {}))
+                                            .map(Observation::getFinding)
+                                            .toList())
+                            .stream()
+                            .map(Finding::getAlert)
                             .toList();
         }
         return ids;

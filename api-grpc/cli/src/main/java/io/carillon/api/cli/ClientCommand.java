@@ -1,11 +1,9 @@
 package io.carillon.api.cli;
 
-import io.carillon.api.v1.Client;
 import io.carillon.api.v1.ClientServiceGrpc;
 import io.carillon.api.v1.ClientServiceGrpc.ClientServiceBlockingStub;
 import io.carillon.api.v1.DisconnectClientRequest;
 import io.carillon.api.v1.DisconnectClientResponse;
-import io.carillon.api.v1.GetClientRequest;
 import io.carillon.api.v1.ListClientsResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,22 +27,11 @@ final class ClientCommand {
                 });
     }
 
-    @Command(description = "Shows a client's connection, session, queue and subscriptions.")
+    @Command(
+            description =
+                    "Shows a client's connection, session and queue, and why it was last disconnected, rejected or denied.")
     void show(@Mixin WatchOptions look, @Parameters(paramLabel = "CLIENT") String clientId) {
-        look.run(
-                ctl,
-                () -> {
-                    Client client =
-                            stub().getClient(
-                                            GetClientRequest.newBuilder()
-                                                    .setClientId(clientId)
-                                                    .build());
-                    ctl.out()
-                            .show(
-                                    client,
-                                    ClientTables.one(client),
-                                    SubscriptionCommand.table(client.getSubscriptionsList()));
-                });
+        look.run(ctl, () -> new ClientScreen(ctl).show(clientId));
     }
 
     @Command(description = "Disconnects a client. Its session is kept and it may reconnect.")

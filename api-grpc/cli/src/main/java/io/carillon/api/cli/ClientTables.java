@@ -5,6 +5,7 @@ import io.carillon.api.cli.output.Table;
 import io.carillon.api.cli.output.Texts;
 import io.carillon.api.v1.Client;
 import io.carillon.api.v1.Connection;
+import io.carillon.api.v1.ConnectionEvent;
 import io.carillon.api.v1.Queue;
 import io.carillon.api.v1.Session;
 import io.carillon.api.v1.Will;
@@ -90,6 +91,25 @@ final class ClientTables {
         table.add("User", user(client));
         if (client.hasConnection()) {
             connection(client.getConnection(), table);
+        } else {
+            client.getHistory().getEventsList().stream()
+                    .filter(ConnectionEvent::hasConnectedSince)
+                    .findFirst()
+                    .ifPresent(
+                            last ->
+                                    table.add(
+                                            "Last connected",
+                                            "%s to %s, listener %s, from %s"
+                                                    .formatted(
+                                                            Texts.time(last.getConnectedSince()),
+                                                            last.getNode(),
+                                                            last.getListener(),
+                                                            last.getAddress())));
+        }
+        if (!client.hasConnection() && !client.hasSession()) {
+            return table.add(
+                    "Session",
+                    client.getHistory().getSessionUnknown().isEmpty() ? "none" : "unknown");
         }
         if (client.hasSession()) {
             Session session = client.getSession();

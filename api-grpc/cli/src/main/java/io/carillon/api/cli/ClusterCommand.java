@@ -1,68 +1,26 @@
 package io.carillon.api.cli;
 
-import io.carillon.api.cli.output.Cell;
 import io.carillon.api.cli.output.Output;
 import io.carillon.api.cli.output.Progress;
-import io.carillon.api.cli.output.Table;
 import io.carillon.api.v1.AwaitSyncRequest;
-import io.carillon.api.v1.Cluster;
 import io.carillon.api.v1.ClusterServiceGrpc;
 import io.carillon.api.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.carillon.api.v1.FinalizeUpgradeRequest;
 import io.carillon.api.v1.FinalizeUpgradeResponse;
-import io.carillon.api.v1.GetClusterRequest;
-import io.carillon.api.v1.Node;
 import io.carillon.api.v1.SyncProgress;
 import java.util.Iterator;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /** The cluster as a whole. */
 @Command(
         name = "cluster",
-        subcommands = {ClusterBackupCommand.class, RebalanceCommand.class},
+        subcommands = {StatusCommand.class, ClusterBackupCommand.class, RebalanceCommand.class},
         description = "Shows cluster health, backs up, rebalances and finalizes upgrades.")
 final class ClusterCommand {
     @ParentCommand Carillonctl ctl;
-
-    @Command(description = "Shows the nodes, whether the cluster has quorum, and current warnings.")
-    void status(@Mixin WatchOptions look) {
-        look.run(
-                ctl,
-                () -> {
-                    Cluster cluster = stub().getCluster(GetClusterRequest.getDefaultInstance());
-                    Table head =
-                            Table.details()
-                                    .add("Cluster", cluster.getName())
-                                    .add("Nodes", cluster.getSize() == 0 ? "" : cluster.getSize());
-                    if (cluster.getSize() > 1) {
-                        head.add(
-                                "Quorum",
-                                cluster.getHasMajority()
-                                        ? Cell.good("available")
-                                        : Cell.bad("lost: the cluster cannot serve clients"));
-                        addZones(head, cluster);
-                    }
-                    head.add("Feature level", featureLevel(cluster));
-                    cluster.getNodesList().stream()
-                            .flatMap(node -> node.getWarningsList().stream())
-                            .distinct()
-                            .forEach(each -> head.add("Warning", Cell.bad(each)));
-                    cluster.getNodesList().stream()
-                            .filter(Node::getSelf)
-                            .flatMap(node -> node.getDifferingSettingsList().stream())
-                            .forEach(each -> head.add("Config mismatch", Cell.bad(each)));
-                    ctl.out()
-                            .show(
-                                    cluster,
-                                    head,
-                                    NodeTables.list(cluster.getNodesList()),
-                                    FindingTable.of(cluster.getWarningsList()));
-                });
-    }
 
     @Command(description = "Waits until all replicas are in sync and all nodes are ready.")
     void sync() {
@@ -110,25 +68,6 @@ final class ClusterCommand {
                                 + done.getChangesList().stream()
                                         .map(line -> " " + line)
                                         .collect(Collectors.joining()));
-    }
-
-    private static void addZones(Table head, Cluster cluster) {
-        head.add("Zones", String.join(", ", cluster.getZonesList()));
-        if (cluster.getSurvivesZoneLoss()) {
-            head.add("Zone loss", Cell.good("survives the loss of any one zone"));
-        }
-        String verdict = cluster.getZonesCount() == 0 ? "unknown: " : "at risk: ";
-        cluster.getZoneRisksList()
-                .forEach(risk -> head.add("Zone loss", Cell.notable(verdict + risk)));
-    }
-
-    private static String featureLevel(Cluster cluster) {
-        int level = cluster.getFeatureLevel();
-        if (level < cluster.getMaxFeatureLevel()) {
-            return "%d (all nodes support %d; to enable it: carillonctl cluster finalize)"
-                    .formatted(level, cluster.getMaxFeatureLevel());
-        }
-        return level == 0 ? "" : Integer.toString(level);
     }
 
     private static String sentence(SyncProgress now) {

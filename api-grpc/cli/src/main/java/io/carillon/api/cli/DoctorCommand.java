@@ -44,10 +44,15 @@ final class DoctorCommand implements Callable<Integer> {
         Checkup checkup =
                 DoctorServiceGrpc.newBlockingStub(ctl.calls())
                         .getCheckup(GetCheckupRequest.getDefaultInstance());
-        if (checkup.getFindingsCount() == 0 && ctl.out().isForPeople()) {
+        if (checkup.getFindingsCount() + checkup.getEndedProblemsCount() == 0
+                && ctl.out().isForPeople()) {
             ctl.out().done(checkup, "No findings.");
         } else {
-            ctl.out().show(checkup, FindingTable.of(checkup.getFindingsList()));
+            ctl.out()
+                    .show(
+                            checkup,
+                            FindingTable.of(checkup.getFindingsList()),
+                            FindingTable.ended(checkup.getEndedProblemsList(), ctl.out().isWide()));
         }
         if (bundle != null) {
             SupportBundle.write(bundle, ctl.calls(), checkup)

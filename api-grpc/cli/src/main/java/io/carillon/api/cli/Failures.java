@@ -58,6 +58,7 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
                     case WRONG_ARGUMENTS -> ARGUMENTS;
                     case NOT_FOUND -> NOT_FOUND;
                     case NOT_LOGGED_IN -> NOT_ALLOWED;
+                    case UNAVAILABLE -> NO_NODE;
                 };
             }
             default -> {

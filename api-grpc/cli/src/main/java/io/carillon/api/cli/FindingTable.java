@@ -2,25 +2,68 @@ package io.carillon.api.cli;
 
 import io.carillon.api.cli.output.Cell;
 import io.carillon.api.cli.output.Table;
+import io.carillon.api.cli.output.Texts;
 import io.carillon.api.v1.Finding;
 import java.util.List;
 
-/** Findings, each with its fix. */
+/** Findings, each with its evidence, effect and fix. */
 final class FindingTable {
+    private static final int ENDED_MAX = 5;
+
     private FindingTable() {}
 
     static Table of(List<Finding> findings) {
         Table table = new Table("!", "!");
         for (Finding each : findings) {
-            String nodes =
-                    each.getNodesCount() == 0
-                            ? ""
-                            : " (" + String.join(", ", each.getNodesList()) + ")";
-            table.row(
-                    severity(each.getSeverity()), each.getId() + nodes + ": " + each.getMessage());
+            table.row(severity(each.getSeverity()), headline(each));
+            each.getDetailsList().forEach(line -> table.row("", "- " + line));
+            if (each.hasSince()) {
+                table.row(
+                        "",
+                        "Since: "
+                                + Texts.time(each.getSince())
+                                + " ("
+                                + Texts.age(each.getSince())
+                                + ")");
+            }
+            if (!each.getEffect().isEmpty()) {
+                table.row("", "Effect: " + each.getEffect());
+            }
             table.row("", "Fix: " + each.getFix());
         }
         return table;
+    }
+
+    /** One line each; without {@code all}, only the latest. */
+    static Table ended(List<Finding> problems, boolean all) {
+        Table table = new Table("!ENDED", "!LASTED", "!RECENT PROBLEM");
+        int shown = all ? problems.size() : Math.min(ENDED_MAX, problems.size());
+        for (Finding each : problems.subList(0, shown)) {
+            table.row(
+                    Texts.time(each.getEnded()),
+                    Texts.duration(
+                            Math.max(
+                                    0,
+                                    each.getEnded().getSeconds() - each.getSince().getSeconds())),
+                    // Without the ID, which scripts search for to detect a current problem.
+                    (each.getNodesCount() == 0 ? "" : String.join(", ", each.getNodesList()) + ": ")
+                            + each.getMessage());
+            if (all) {
+                each.getDetailsList().forEach(line -> table.row("", "", "- " + line));
+            }
+        }
+        if (shown < problems.size()) {
+            table.row("", "", (problems.size() - shown) + " more with -o wide");
+        }
+        return table;
+    }
+
+    private static String headline(Finding finding) {
+        String nodes =
+                finding.getNodesCount() == 0
+                        ? ""
+                        : " (" + String.join(", ", finding.getNodesList()) + ")";
+        return finding.getId() + nodes + ": " + finding.getMessage();
     }
 
     private static Cell severity(Finding.Severity severity) {

@@ -32,7 +32,7 @@ final class NodeCommand {
                 ctl,
                 () -> {
                     Cluster cluster = stub().getCluster(GetClusterRequest.getDefaultInstance());
-                    ctl.out().show(cluster, NodeTables.list(cluster.getNodesList()));
+                    ctl.out().show(cluster, NodeTables.list(cluster.getNodesList(), true));
                 });
     }
 

@@ -11,7 +11,9 @@ import java.util.List;
 final class NodeTables {
     private NodeTables() {}
 
-    static Table list(List<Node> nodes) {
+    /** The reasons are for output that has no list of problems; otherwise only -o wide has them. */
+    static Table list(List<Node> nodes, boolean reasons) {
+        String mark = reasons ? "!" : "+";
         Table table =
                 new Table(
                         "NODE",
@@ -25,18 +27,19 @@ final class NodeTables {
                         "->UP",
                         "-VERSION",
                         "+LISTENERS",
-                        "!WHY NOT READY",
-                        "!WARNINGS",
+                        mark + "WHY NOT READY",
+                        mark + "WARNINGS",
                         "+ZONE");
         for (Node node : nodes) {
+            boolean down = node.getState() == Node.State.UNREACHABLE;
             table.row(
                     node.getName() + (node.getSelf() ? "*" : ""),
                     state(node),
-                    node.getConnections(),
-                    node.getSessions(),
-                    node.getShardsLed(),
-                    node.getShardsHeld(),
-                    Texts.bytes(node.getHeapBytes()),
+                    down ? "" : node.getConnections(),
+                    down ? "" : node.getSessions(),
+                    down ? "" : node.getShardsLed(),
+                    down ? "" : node.getShardsHeld(),
+                    down ? "" : Texts.bytes(node.getHeapBytes()),
                     node.getDiskFreeBytes() == 0 ? "" : Texts.bytes(node.getDiskFreeBytes()),
                     Texts.age(node.getStarted()),
                     node.getVersion(),

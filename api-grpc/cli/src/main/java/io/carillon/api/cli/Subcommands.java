@@ -17,6 +17,7 @@ final class Subcommands {
     private static final Map<String, Supplier<Object>> ALL = new LinkedHashMap<>();
 
     static {
+        ALL.put("status", StatusCommand::new);
         ALL.put("cluster", ClusterCommand::new);
         ALL.put("node", NodeCommand::new);
         ALL.put("shard", ShardCommand::new);

@@ -14,6 +14,7 @@ public final class Problem extends RuntimeException {
         FAILED,
         WRONG_ARGUMENTS,
         NOT_FOUND,
+        UNAVAILABLE,
         NOT_LOGGED_IN
     }
 

@@ -94,4 +94,8 @@ public final class Output {
         }
         flush();
     }
+
+    public boolean isWide() {
+        return format == Format.WIDE;
+    }
 }

@@ -1,6 +1,5 @@
-package io.carillon.api.server;
+package io.carillon.api.problem;
 
-import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.NodeDescription;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -8,18 +7,17 @@ import java.util.List;
 import java.util.TreeMap;
 
 /** Finds nodes whose password or ACL files differ. */
-final class FileDrift {
+public final class FileDrift {
     private FileDrift() {}
 
     /** Warnings for one node, about each file in which it is not part of the majority. */
-    static List<String> warnings(NodeDescription node, Collection<NodeAnswer> all) {
+    public static List<String> warnings(NodeDescription node, Collection<NodeDescription> all) {
         List<String> warnings = new ArrayList<>();
         new TreeMap<>(node.getAccessFilesMap())
                 .forEach(
                         (key, fingerprint) -> {
                             List<NodeDescription> reporting =
                                     all.stream()
-                                            .map(NodeAnswer::getNodeDescription)
                                             .filter(each -> each.containsAccessFiles(key))
                                             .toList();
                             List<String> others =

@@ -1,4 +1,4 @@
-package io.carillon.api.server;
+package io.carillon.api.problem;
 
 import io.carillon.api.v1.Finding;
 import java.util.Comparator;
@@ -8,11 +8,9 @@ import java.util.Map;
 
 /** Builds and merges findings. */
 public final class Findings {
-    private Findings() {}
+    private static final int EVIDENCE_MAX = 8;
 
-    public static Finding critical(String id, String message, String fix) {
-        return of(Finding.Severity.CRITICAL, id, message, fix);
-    }
+    private Findings() {}
 
     public static Finding warning(String id, String message, String fix) {
         return of(Finding.Severity.WARNING, id, message, fix);
@@ -29,6 +27,34 @@ public final class Findings {
                 .setMessage(message)
                 .setFix(fix)
                 .build();
+    }
+
+    /** A problem whose ID is the name of its alert. */
+    public static Finding problem(
+            Finding.Severity severity, String alert, String message, String effect, String fix) {
+        return of(severity, alert, message, fix).toBuilder()
+                .setAlert(alert)
+                .setEffect(effect)
+                .build();
+    }
+
+    public static Finding.Subject subject(String kind, String name) {
+        return Finding.Subject.newBuilder().setKind(kind).setName(name).build();
+    }
+
+    /** Adds the details and subjects that are new, up to what fits on a screen. */
+    static void addEvidence(
+            Finding.Builder to, List<String> details, List<Finding.Subject> subjects) {
+        for (String each : details) {
+            if (to.getDetailsCount() < EVIDENCE_MAX && !to.getDetailsList().contains(each)) {
+                to.addDetails(each);
+            }
+        }
+        for (Finding.Subject each : subjects) {
+            if (to.getSubjectsCount() < EVIDENCE_MAX && !to.getSubjectsList().contains(each)) {
+                to.addSubjects(each);
+            }
+        }
     }
 
     /** Attributes findings to a node. */

@@ -1,4 +1,4 @@
-package io.carillon.api.server;
+package io.carillon.api.problem;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The warnings of a cluster, from its nodes' descriptions. */
-final class ClusterWarningsTest {
+final class ProblemListTest {
     private final Cluster.Builder cluster = Cluster.newBuilder().setSize(3).setHasMajority(true);
     private final List<NodeDescription> nodes = new ArrayList<>();
 
@@ -42,7 +42,7 @@ final class ClusterWarningsTest {
         add(Node.State.NOT_READY, 0, 16);
         add(Node.State.UNREACHABLE, 0, 0);
         cluster.setHasMajority(false);
-        assertEquals(List.of("CarillonNoMajority[]", "CarillonNodeDown[n1]"), warnings());
+        assertEquals(List.of("CarillonNoMajority[]"), warnings());
     }
 
     private void add(Node.State state, long backup, int leaderless) {
@@ -57,7 +57,7 @@ final class ClusterWarningsTest {
     }
 
     private List<String> warnings() {
-        return ClusterWarnings.addTo(cluster, nodes, Instant.ofEpochSecond(100_000))
+        return ProblemList.addTo(cluster, nodes, Instant.ofEpochSecond(100_000))
                 .getWarningsList()
                 .stream()
                 .map(each -> each.getId() + each.getNodesList())

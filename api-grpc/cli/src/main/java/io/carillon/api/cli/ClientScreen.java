@@ -1,0 +1,162 @@
+package io.carillon.api.cli;
+
+import io.carillon.api.ClientStory;
+import io.carillon.api.cli.connect.Problem;
+import io.carillon.api.cli.output.Cell;
+import io.carillon.api.cli.output.Table;
+import io.carillon.api.cli.output.Texts;
+import io.carillon.api.v1.Client;
+import io.carillon.api.v1.ClientDenial;
+import io.carillon.api.v1.ClientHistory;
+import io.carillon.api.v1.ClientServiceGrpc;
+import io.carillon.api.v1.ConnectionEvent;
+import io.carillon.api.v1.DiagnosisServiceGrpc;
+import io.carillon.api.v1.GetClientRequest;
+import io.carillon.api.v1.ListDenialsRequest;
+import io.carillon.api.v1.ListDenialsResponse;
+import io.carillon.api.v1.ListDisconnectsRequest;
+import io.carillon.api.v1.ListDisconnectsResponse;
+import io.grpc.Status.Code;
+import io.grpc.StatusRuntimeException;
+import java.util.function.Supplier;
+
+/** A client's story on one screen. */
+record ClientScreen(Carillonctl ctl) {
+    /**
+     * Fails as GetClient does if the client has no connection or session, but shows its history
+     * first.
+     */
+    void show(String clientId) {
+        Client client = story(GetClientRequest.newBuilder().setClientId(clientId).build());
+        ClientHistory history = client.getHistory();
+        ctl.out()
+                .show(
+                        client,
+                        summary(history),
+                        ClientTables.one(client),
+                        SubscriptionCommand.table(client.getSubscriptionsList()),
+                        events(history),
+                        denials(history));
+        history.getMissingNodesList()
+                .forEach(
+                        node ->
+                                ctl.out()
+                                        .note(
+                                                "No response from node "
+                                                        + node
+                                                        + ", so the history may be incomplete."));
+        if (!history.getSessionUnknown().isEmpty()) {
+            throw new Problem(Problem.Kind.UNAVAILABLE, history.getSessionUnknown());
+        }
+        if (!client.hasConnection() && !client.hasSession()) {
+            throw history.getMissingNodesCount() > 0
+                    ? new Problem(
+                            Problem.Kind.UNAVAILABLE,
+                            "client "
+                                    + clientId
+                                    + " has no durable session, and may be connected to an unreachable node")
+                    : new Problem(
+                            Problem.Kind.NOT_FOUND,
+                            "client " + clientId + " is not connected and has no durable session");
+        }
+    }
+
+    private Client story(GetClientRequest request) {
+        try {
+            return ClientServiceGrpc.newBlockingStub(ctl.calls()).getClientStory(request);
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Code.UNIMPLEMENTED) {
+                throw e;
+            }
+            return storyFromEarlierRelease(request);
+        }
+    }
+
+    private Client storyFromEarlierRelease(GetClientRequest request) {
+        String id = request.getClientId();
+        var diagnosis = DiagnosisServiceGrpc.newBlockingStub(ctl.calls());
+        var disconnects =
+                orElse(
+                        Code.UNIMPLEMENTED,
+                        () ->
+                                diagnosis.listDisconnects(
+                                        ListDisconnectsRequest.newBuilder()
+                                                .setClientId(id)
+                                                .build()),
+                        ListDisconnectsResponse.getDefaultInstance());
+        var denials =
+                orElse(
+                        Code.UNIMPLEMENTED,
+                        () ->
+                                diagnosis.listDenials(
+                                        ListDenialsRequest.newBuilder().setSearch(id).build()),
+                        ListDenialsResponse.getDefaultInstance());
+        Supplier<Client> current =
+                () -> ClientServiceGrpc.newBlockingStub(ctl.calls()).getClient(request);
+        Client client =
+                orElse(Code.NOT_FOUND, current, Client.newBuilder().setClientId(id).build());
+        return ClientStory.of(client, "", disconnects, denials).orElseGet(current);
+    }
+
+    private static <T> T orElse(Code tolerated, Supplier<T> call, T fallback) {
+        try {
+            return call.get();
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != tolerated) {
+                throw e;
+            }
+            return fallback;
+        }
+    }
+
+    private static Table summary(ClientHistory history) {
+        Table table = new Table("!");
+        table.row(
+                history.getTroubled()
+                        ? Cell.bad(history.getSummary())
+                        : Cell.good(history.getSummary()));
+        return history.getNextStep().isEmpty()
+                ? table
+                : table.row(Cell.notable("→ " + history.getNextStep()));
+    }
+
+    private static Table events(ClientHistory history) {
+        Table table =
+                new Table(
+                        "!WHEN",
+                        "!EVENT",
+                        ">TIMES",
+                        "NODE",
+                        "!FROM",
+                        "-USER",
+                        "-CONNECTED",
+                        "+LISTENER",
+                        "!CAUSE");
+        for (ConnectionEvent each : history.getEventsList()) {
+            table.row(
+                    Texts.time(each.getTime()),
+                    each.getKind() == ConnectionEvent.Kind.REJECTED ? "rejected" : "disconnected",
+                    each.getTimes(),
+                    each.getNode(),
+                    each.getAddress(),
+                    each.getUser(),
+                    Texts.time(each.getConnectedSince()),
+                    each.getListener(),
+                    each.getCause());
+        }
+        return table;
+    }
+
+    private static Table denials(ClientHistory history) {
+        Table table = new Table("!WHEN", "!DENIED", ">TIMES", "!TOPIC", "!CAUSE");
+        for (ClientDenial each : history.getDenialsList()) {
+            table.row(
+                    Texts.time(each.getTime()),
+                    each.getAction(),
+                    each.getTimes(),
+                    each.getTopic(),
+                    each.getCause());
+        }
+        return table;
+    }
+}

@@ -1,0 +1,174 @@
+package io.carillon.api;
+
+import com.google.protobuf.util.Timestamps;
+import io.carillon.api.v1.Client;
+import io.carillon.api.v1.ClientDenial;
+import io.carillon.api.v1.ClientHistory;
+import io.carillon.api.v1.Connection;
+import io.carillon.api.v1.ConnectionEvent;
+import io.carillon.api.v1.Decision;
+import io.carillon.api.v1.ListDenialsResponse;
+import io.carillon.api.v1.ListDisconnectsResponse;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Tells a client's story from its present state and the nodes' records. */
+public final class ClientStory {
+    /** Nodes cut the client IDs of denials. */
+    private static final int ID_LENGTH_KEPT = 250;
+
+    private static final int EVENTS_MAX = 10;
+
+    private final Client client;
+    private final ClientHistory.Builder history = ClientHistory.newBuilder();
+
+    private ClientStory(Client client) {
+        this.client = client;
+    }
+
+    /**
+     * Adds the history; empty if nothing is known of the client.
+     *
+     * @param client has only its ID if it has neither a connection nor a session
+     * @param sessionUnknown why its session could not be read, or empty
+     */
+    public static Optional<Client> of(
+            Client client,
+            String sessionUnknown,
+            ListDisconnectsResponse disconnects,
+            ListDenialsResponse denials) {
+        ClientStory story = new ClientStory(client);
+        story.history
+                .setSessionUnknown(sessionUnknown)
+                .addAllMissingNodes(denials.getMissingNodesList());
+        if (!client.hasConnection()) {
+            story.history.setLockedOut(disconnects.getLockedOut());
+        }
+        story.collect(disconnects, denials);
+        if (!client.hasConnection()
+                && !client.hasSession()
+                && story.history.getEventsCount() + story.history.getDenialsCount() == 0) {
+            return Optional.empty();
+        }
+        if (client.hasConnection()) {
+            story.summarizeConnected();
+        } else {
+            story.summarizeOffline();
+        }
+        return Optional.of(client.toBuilder().setHistory(story.history).build());
+    }
+
+    public static boolean isOf(String clientId, ClientDenial denial) {
+        return denial.getClientId().equals(clientId)
+                || (clientId.length() > ID_LENGTH_KEPT
+                        && denial.getClientId().startsWith(clientId.substring(0, ID_LENGTH_KEPT)));
+    }
+
+    private void collect(ListDisconnectsResponse disconnects, ListDenialsResponse denials) {
+        List<ConnectionEvent> events = new ArrayList<>(disconnects.getConnectionsList());
+        // Earlier releases report only the last disconnect.
+        for (Decision each : disconnects.getDisconnectsList()) {
+            if (each.getOutcome().equals("disconnected")
+                    && events.stream().noneMatch(event -> event.getNode().equals(each.getNode()))) {
+                events.add(
+                        ConnectionEvent.newBuilder()
+                                .setKind(ConnectionEvent.Kind.DISCONNECTED)
+                                .setTime(each.getTime())
+                                .setNode(each.getNode())
+                                .setCause(
+                                        each.getText().replaceFirst("^its connection closed: ", ""))
+                                .setTimes(1)
+                                .build());
+            }
+        }
+        for (ClientDenial each : denials.getDenialsList()) {
+            if (!isOf(client.getClientId(), each)) {
+                continue;
+            }
+            if (each.getAction().equals("connect")) {
+                events.add(rejection(each));
+            } else {
+                history.addDenials(each);
+            }
+        }
+        events.sort(
+                Comparator.comparing(ConnectionEvent::getTime, Timestamps.comparator().reversed()));
+        history.addAllEvents(events.subList(0, Math.min(events.size(), EVENTS_MAX)));
+    }
+
+    private static ConnectionEvent rejection(ClientDenial denial) {
+        return ConnectionEvent.newBuilder()
+                .setKind(ConnectionEvent.Kind.REJECTED)
+                .setTime(denial.getTime())
+                .setNode(denial.getNode())
+                .setAddress(denial.getAddress())
+                .setUser(denial.getUser())
+                .setCause(denial.getCause())
+                .setTimes(denial.getTimes())
+                .build();
+    }
+
+    private void summarizeConnected() {
+        Connection connection = client.getConnection();
+        String connected = "is connected to " + connection.getNode();
+        Optional<String> stuck =
+                connection.getPausedList().stream()
+                        .filter(each -> each.contains(" consumer"))
+                        .findFirst();
+        Optional<ClientDenial> denied =
+                history.getDenialsList().stream()
+                        .filter(
+                                each ->
+                                        Timestamps.compare(each.getTime(), connection.getSince())
+                                                >= 0)
+                        .findFirst();
+        if (stuck.isPresent()) {
+            trouble(
+                    connected + ", but does not keep up (" + stuck.get() + ")",
+                    "Fix or restart the consumer before its queue is full.");
+        } else if (denied.isPresent()) {
+            trouble(
+                    "%s, but was denied %s on %s: %s"
+                            .formatted(
+                                    connected,
+                                    denied.get().getAction(),
+                                    denied.get().getTopic(),
+                                    denied.get().getCause()),
+                    "Correct the topic or the ACL rule; carillonctl acl check tests it.");
+        } else {
+            history.setSummary(sentence(connected));
+        }
+    }
+
+    private void summarizeOffline() {
+        ConnectionEvent last = history.getEventsCount() == 0 ? null : history.getEvents(0);
+        if (!history.getLockedOut().isEmpty()) {
+            trouble(
+                    "is locked out: " + history.getLockedOut(),
+                    "If that is unintended, reinstate or enable the user, or remove the ban.");
+        } else if (last == null) {
+            history.setSummary(
+                    sentence(client.getInternal() ? "is a queue of the broker" : "is offline"));
+        } else if (last.getKind() == ConnectionEvent.Kind.REJECTED) {
+            trouble(
+                    "was rejected at its last login: " + last.getCause(),
+                    "Remove that cause, in the client's settings or with carillonctl user, and connect it again.");
+        } else if (last.getCause().startsWith("the client disconnected")) {
+            history.setSummary(sentence("is offline: " + last.getCause()));
+        } else {
+            trouble(
+                    "is offline; its last connection ended: " + last.getCause(),
+                    "Unless it reconnects, check the client, its network, and any limit that the cause names.");
+        }
+    }
+
+    private void trouble(String state, String nextStep) {
+        history.setSummary(sentence(state)).setNextStep(nextStep).setTroubled(true);
+    }
+
+    private String sentence(String state) {
+        return client.getClientId() + " " + state + ".";
+    }
+}

@@ -1,0 +1,139 @@
+package io.carillon.api.problem;
+
+import com.google.protobuf.util.Timestamps;
+import io.carillon.api.between.NodeDescription;
+import io.carillon.api.between.Observation;
+import io.carillon.api.v1.Cluster;
+import io.carillon.api.v1.Finding;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Merges the nodes' observations into the cluster's current and ended problems. */
+public final class ProblemList {
+    private static final int ENDED_MAX = 50;
+
+    /** The node's response shows its state now; reports only add since when. */
+    private static final Set<String> DECIDED_BY_RESPONSES =
+            Set.of(
+                    ClusterProblems.NODE_DOWN.getId(),
+                    ClusterProblems.NODE_NOT_READY.getId(),
+                    ClusterProblems.DRAINED.getId());
+
+    private ProblemList() {}
+
+    /** Completes the status of a cluster from the descriptions of the nodes that responded. */
+    public static Cluster addTo(Cluster.Builder cluster, List<NodeDescription> nodes, Instant now) {
+        nodes.stream()
+                .mapToLong(NodeDescription::getLastBackupSeconds)
+                .filter(seconds -> seconds > 0)
+                .max()
+                .ifPresent(seconds -> cluster.getLastBackupBuilder().setSeconds(seconds));
+        nodes.stream()
+                .filter(NodeDescription::hasProblemsSince)
+                .map(NodeDescription::getProblemsSince)
+                .min(Timestamps.comparator())
+                .ifPresent(cluster::setProblemsSince);
+
+        List<Observation> derived = ClusterProblems.of(cluster, nodes, now);
+        List<Observation> reports = new ArrayList<>(derived);
+        for (NodeDescription node : nodes) {
+            reliable(node.getProblemsList()).stream()
+                    .filter(report -> !isOutdated(report.getFinding(), derived))
+                    .map(report -> withoutQuorum(report, cluster))
+                    .forEach(reports::add);
+        }
+        List<Finding> found = new ArrayList<>(Observations.join(reports));
+        found.addAll(ofEarlierReleases(nodes, found));
+
+        List<Finding> roots = Causes.roots(found);
+        for (Finding each :
+                Findings.merge(roots.stream().filter(each -> !each.hasEnded()).toList())) {
+            if (each.getSeverity() == Finding.Severity.ADVICE) {
+                cluster.addNotices(each);
+            } else {
+                cluster.addWarnings(each);
+            }
+        }
+        roots.stream()
+                .filter(Finding::hasEnded)
+                .sorted(Comparator.comparing(Finding::getEnded, Timestamps.comparator().reversed()))
+                .limit(ENDED_MAX)
+                .forEach(cluster::addEndedProblems);
+        return cluster.build();
+    }
+
+    /** The current problems of a cluster, the most severe first. */
+    public static List<Finding> current(Cluster cluster) {
+        return Stream.concat(cluster.getWarningsList().stream(), cluster.getNoticesList().stream())
+                .toList();
+    }
+
+    /** To an isolated node all others seem to be down. */
+    private static List<Observation> reliable(List<Observation> reports) {
+        return reports.stream()
+                .filter(
+                        report ->
+                                reports.stream()
+                                        .noneMatch(
+                                                cause ->
+                                                        Causes.followsFromLostQuorum(
+                                                                cause.getFinding(),
+                                                                report.getFinding())))
+                .toList();
+    }
+
+    private static boolean isOutdated(Finding report, List<Observation> derived) {
+        return !report.hasEnded()
+                && DECIDED_BY_RESPONSES.contains(report.getId())
+                && derived.stream()
+                        .map(Observation::getFinding)
+                        .noneMatch(
+                                each ->
+                                        each.getId().equals(report.getId())
+                                                && each.getNodesList()
+                                                        .equals(report.getNodesList()));
+    }
+
+    /** If the called node has no quorum, the problem is the cluster's rather than one node's. */
+    private static Observation withoutQuorum(Observation report, Cluster.Builder cluster) {
+        Finding finding = report.getFinding();
+        return !cluster.getHasMajority()
+                        && !finding.hasEnded()
+                        && finding.getId().equals(ClusterProblems.NO_MAJORITY.getId())
+                ? report.toBuilder().setFinding(finding.toBuilder().clearNodes()).build()
+                : report;
+    }
+
+    /** Their warnings have no key, so only an equal message shows that a problem is known. */
+    private static List<Finding> ofEarlierReleases(
+            List<NodeDescription> nodes, List<Finding> known) {
+        List<Finding> found = new ArrayList<>();
+        for (NodeDescription node : nodes) {
+            if (!node.hasProblemsSince()) {
+                node.getWarningsList().stream()
+                        .filter(
+                                warning ->
+                                        known.stream()
+                                                .noneMatch(
+                                                        each ->
+                                                                !each.hasEnded()
+                                                                        && each.getMessage()
+                                                                                .equals(
+                                                                                        warning
+                                                                                                .getMessage())))
+                        .map(
+                                warning ->
+                                        warning.toBuilder()
+                                                .setAlert(warning.getId())
+                                                .addNodes(node.getNode().getName())
+                                                .build())
+                        .forEach(found::add);
+            }
+        }
+        return found;
+    }
+}

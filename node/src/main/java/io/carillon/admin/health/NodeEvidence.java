@@ -1,0 +1,141 @@
+package io.carillon.admin.health;
+
+import io.carillon.api.problem.Findings;
+import io.carillon.api.v1.Finding;
+import io.carillon.bridge.Bridges;
+import io.carillon.metrics.Readiness;
+import io.carillon.net.ConnectionAdmin;
+import io.carillon.net.StalledConsumers;
+import io.carillon.net.connection.DenialHistory;
+import io.carillon.net.connection.DenialHistory.Action;
+import io.carillon.net.connection.DisconnectHistory;
+import io.carillon.session.DropRecord;
+import io.carillon.sink.SinkStatus;
+import io.carillon.sink.Sinks;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The evidence in this node's memory.
+ *
+ * @param degradations why the node is degraded, apart from problems with their own entry
+ */
+public record NodeEvidence(
+        Readiness readiness,
+        Supplier<List<String>> degradations,
+        ConnectionAdmin connections,
+        StalledConsumers stalled,
+        Sinks sinks,
+        Bridges bridges,
+        InstantSource clock)
+        implements Evidence {
+    private static final int CLIENTS_MAX = 3;
+    private static final int TEXT_LENGTH_MAX = 400;
+
+    @Override
+    public void addTo(Finding.Builder problem, String subject) {
+        switch (problem.getAlert()) {
+            case "CarillonNodeNotReady" -> add(problem, readiness.reasons().stream());
+            case "CarillonNodeDegraded" -> add(problem, degradations.get().stream());
+            case "CarillonDiskFull" -> add(problem, readiness.warnings("disk").stream());
+            case "CarillonStoreFailed" -> add(problem, readiness.reasons().stream());
+            case "CarillonStoreCorrupt" ->
+                    add(problem, readiness.warnings("store", "rebuild").stream());
+            case "CarillonShardsWithoutQuorum", "CarillonPeerUnreachable" ->
+                    add(problem, readiness.clusterProblems().stream());
+            case "CarillonNoMajority" ->
+                    add(
+                            problem,
+                            readiness.clusterProblems().stream()
+                                    .filter(each -> each.contains("TLS")));
+            case "CarillonSinkDown" ->
+                    add(
+                            problem,
+                            Stream.ofNullable(sinks.statuses().get(subject))
+                                    .flatMap(SinkStatus::errors));
+            case "CarillonBridgeDown" ->
+                    add(
+                            problem,
+                            Stream.ofNullable(bridges.states().get(subject))
+                                    .map(bridge -> bridge.standing().problem()));
+            case "CarillonClientsRejected",
+                    "CarillonLoginsRejected",
+                    "CarillonPasswordsGuessed",
+                    "CarillonLoginsFailing" ->
+                    addDenials(problem, Action.CONNECT, Duration.ofMinutes(10));
+            case "CarillonPublishesDenied" ->
+                    addDenials(problem, Action.PUBLISH, Duration.ofMinutes(15));
+            case "CarillonSubscriptionsDenied" ->
+                    addDenials(problem, Action.SUBSCRIBE, Duration.ofMinutes(5));
+            case "CarillonClientsDisconnected" -> addDisconnects(problem);
+            case "CarillonConsumerStalled" ->
+                    stalled.longest(CLIENTS_MAX)
+                            .forEach(
+                                    each ->
+                                            addClient(
+                                                    problem,
+                                                    each.clientId(),
+                                                    each.clientId()
+                                                            + ": no acknowledgement for "
+                                                            + each.seconds()
+                                                            + " s"));
+            default -> {}
+        }
+    }
+
+    private void addDenials(Finding.Builder problem, Action action, Duration window) {
+        long oldest = clock.millis() - window.toMillis();
+        connections.denials().stream()
+                .filter(each -> each.attempt().action() == action && each.lastMillis() >= oldest)
+                .sorted(Comparator.comparingLong(DenialHistory.Entry::lastMillis).reversed())
+                .limit(CLIENTS_MAX)
+                .forEach(each -> addClient(problem, each.attempt().clientId(), describe(each)));
+    }
+
+    private static String describe(DenialHistory.Entry entry) {
+        DenialHistory.Attempt attempt = entry.attempt();
+        return "%s (%s)%s: %s"
+                .formatted(
+                        attempt.clientId(),
+                        attempt.user().isEmpty() ? "anonymous" : "user " + attempt.user(),
+                        attempt.topic().isEmpty() ? "" : " on " + attempt.topic(),
+                        entry.details().cause());
+    }
+
+    private void addDisconnects(Finding.Builder problem) {
+        long oldest = clock.millis() - Duration.ofMinutes(5).toMillis();
+        connections.endings().stream()
+                .filter(each -> each.atMillis() >= oldest && each.isClientsFault())
+                .sorted(Comparator.comparingLong(DisconnectHistory.Ending::atMillis).reversed())
+                .limit(CLIENTS_MAX)
+                .forEach(
+                        each ->
+                                addClient(
+                                        problem,
+                                        each.clientId(),
+                                        DropRecord.shortened(each.clientId())
+                                                + ": "
+                                                + each.cause()));
+    }
+
+    private static void addClient(Finding.Builder problem, String clientId, String text) {
+        add(problem, Stream.of(text));
+        problem.addSubjects(Findings.subject("client", DropRecord.shortened(clientId)));
+    }
+
+    private static void add(Finding.Builder problem, Stream<String> texts) {
+        texts.filter(text -> !text.isEmpty())
+                .distinct()
+                .limit(CLIENTS_MAX)
+                .map(
+                        text ->
+                                text.length() > TEXT_LENGTH_MAX
+                                        ? text.substring(0, TEXT_LENGTH_MAX) + "…"
+                                        : text)
+                .forEach(problem::addDetails);
+    }
+}
