@@ -161,3 +161,77 @@ groups:
           description: "Messages from {{ $labels.node }} to {{ $labels.peer }} are rejected or dropped because the link's send queue is full."
           panel: Cluster / Slow or unreachable peers
           runbook: "Compare carillon_peer_round_trip_seconds across peers, and the CPU and disk usage of {{ $labels.peer }} with other nodes."
+
+      - alert: CarillonNoRedundancy
+        expr: max by (job) (carillon_cluster_replicas_missing) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }} has lost redundancy"
+          description: "It lacks {{ $value }} nodes for cluster.replicas, so it tolerates fewer failures than configured."
+          panel: Failures / Redundancy
+          runbook: "Add a node. If the cluster is meant to be this small, lower cluster.size and cluster.replicas."
+
+      - alert: CarillonUnderReplicated
+        expr: |-
+          max by (job) (carillon_cluster_shards_under_replicated) > 0
+          unless on (job) (process_uptime_seconds < 3 * 60 and on (job, instance) carillon_build_info)
+          unless on (job) ALERTS{alertname=~"Carillon(NodeDown|NodesMissing|NodeNotReady|NoMajority|ShardsWithoutQuorum|PeerUnreachable|DiskFull|DiskSlow|StoreFailed|StoreCorrupt|NodeSlow)", alertstate="firing"}
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Shards of {{ $labels.job }} are under-replicated"
+          description: "{{ $value }} shards have had a replica that is missing or not in sync for 30 minutes."
+          panel: Failures / Redundancy
+          runbook: "`carillonctl shard list` shows the replicas. Wait for `carillonctl cluster sync` before you stop a node."
+
+      - alert: CarillonConfigMismatch
+        expr: max by (job) (carillon_cluster_settings_differing) > 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Settings differ between the nodes of {{ $labels.job }}"
+          description: "{{ $value }} cluster-wide settings differ, so clients are treated differently by each node."
+          panel: Failures / Differences between nodes
+          runbook: "`carillonctl status` names the keys and values. Use the same value on all nodes."
+
+      - alert: CarillonAccessFilesDiffer
+        expr: max by (job, file) (carillon_access_file_fingerprint) != min by (job, file) (carillon_access_file_fingerprint)
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.file }} differs between the nodes of {{ $labels.job }}"
+          description: "Whether a client is accepted or denied depends on the node."
+          panel: Failures / Differences between nodes
+          runbook: "`carillonctl status` names the nodes. Copy the current file to all of them."
+
+      - alert: CarillonCertificateNotRenewed
+        expr: |-
+          carillon_tls_leaf_expiry_timestamp_seconds
+          < on (job, certificate) group_left () (max by (job, certificate) (carillon_tls_leaf_expiry_timestamp_seconds) - 86400)
+          and carillon_tls_leaf_expiry_timestamp_seconds - time() < 21 * 86400
+          and carillon_tls_leaf_expiry_timestamp_seconds > time()
+          and on (job, certificate) max by (job, certificate) (carillon_tls_leaf_expiry_timestamp_seconds) - time() > 35 * 86400
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "The certificate of {{ $labels.certificate }} was not renewed on {{ $labels.node }}"
+          description: "It expires within three weeks, although another node has a newer one."
+          panel: Failures / Time to expiry
+          runbook: "Copy the renewed files to the node, then check them with `carillonctl cert reload`."
+
+      - alert: CarillonUpgradeNotFinalized
+        expr: max by (job) (carillon_feature_level_supported) > max by (job) (carillon_feature_level > 0)
+        for: 1d
+        labels:
+          severity: info
+        annotations:
+          summary: "The upgrade of {{ $labels.job }} is not finalized"
+          description: "New features have been off for a day. A rollback is still possible."
+          panel: Failures / Differences between nodes
+          runbook: "Upgrade all nodes, then run `carillonctl cluster finalize`."

@@ -341,3 +341,36 @@ groups:
           description: "Its oldest unread message has used {{ $value | humanize }}% of the stream's maxAge or maxBytes."
           panel: Storage / Stream reader lag
           runbook: "See `carillonctl stream readers`. Start or speed up the reader, or raise the stream's maxAge and maxBytes."
+
+      - alert: CarillonConsumerStalled
+        expr: sum by (job) (carillon_consumers_stalled) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Consumers of {{ $labels.job }} are stuck"
+          description: "{{ $value }} connected clients acknowledge no messages, so their queues grow."
+          panel: Failures / Troubled clients
+          runbook: "`carillonctl status` names them, and `carillonctl client show` their backlog. Fix or restart the consumer."
+
+      - alert: CarillonSubscriptionsDenied
+        expr: sum by (job) (increase(carillon_subscriptions_refused_total{cause="not-authorized"}[5m])) > 0
+        for: 30m
+        labels:
+          severity: info
+        annotations:
+          summary: "The ACL keeps denying subscriptions"
+          description: "About {{ $value | printf `%.0f` }} subscriptions were denied in the last five minutes."
+          panel: Failures / Troubled clients
+          runbook: "Find the client and filter with `carillonctl denials`, then correct the filter or the rule."
+
+      - alert: CarillonClientsDisconnected
+        expr: sum by (job) (increase(carillon_disconnects_total{cause=~"protocol-error|slow-reader"}[5m])) > 0
+        for: 30m
+        labels:
+          severity: info
+        annotations:
+          summary: "{{ $labels.job }} keeps disconnecting clients"
+          description: "About {{ $value | printf `%.0f` }} clients were disconnected for a protocol error, a limit or slow reading in the last five minutes."
+          panel: Failures / Troubled clients
+          runbook: "`carillonctl status` shows the latest clients and causes. Fix the client, or raise the limit."

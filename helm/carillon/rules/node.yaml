@@ -247,7 +247,9 @@ groups:
             source with `carillonctl ban add --network`.
 
       - alert: CarillonCertificateEnds
-        expr: carillon_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        expr: |-
+          carillon_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+          unless on (job, node) carillon_tls_leaf_expiry_timestamp_seconds < time()
         labels:
           severity: warning
         annotations:
@@ -310,3 +312,52 @@ groups:
           runbook: >-
             Check NTP on all nodes (`timedatectl`, `chronyc tracking`). Session and message expiry use cluster time and
             are unaffected; certificates, tokens and logs use the system clock.
+
+      - alert: CarillonNodeDegraded
+        expr: carillon_degraded == 1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.node }} is degraded"
+          description: "It runs a rehearsal, or cannot update its password file."
+          panel: Failures / Node state
+          runbook: "`carillonctl status` reports the cause."
+
+      - alert: CarillonCertificateExpired
+        expr: time() - carillon_tls_leaf_expiry_timestamp_seconds > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "The certificate of {{ $labels.certificate }} on {{ $labels.node }} has expired"
+          description: "It expired {{ $value | humanizeDuration }} ago. Clients and nodes that verify it cannot connect."
+          panel: Failures / Time to expiry
+          runbook: "Replace its files; the node reloads them. If it should be valid, correct the host's clock."
+
+      - alert: CarillonClientsRejected
+        expr: |-
+          sum by (job) (
+            increase(carillon_connects_total{outcome="refused"}[5m])
+            - ignoring (outcome) increase(carillon_connects_unavailable_total[5m])) > 0.5
+          unless on (job) ALERTS{alertname=~"Carillon(LoginsRejected|PasswordsGuessed)", alertstate="firing"}
+        for: 30m
+        labels:
+          severity: info
+        annotations:
+          summary: "{{ $labels.job }} keeps rejecting some logins"
+          description: "About {{ $value | printf `%.0f` }} logins were rejected in the last five minutes."
+          panel: Failures / Failed logins
+          runbook: "`carillonctl denials` lists the clients and causes."
+
+      - alert: CarillonHandshakesFailing
+        expr: |-
+          sum by (job) (increase(carillon_tls_failures_total[5m])) > 0
+          unless on (job) ALERTS{alertname=~"Carillon(LoginsRejected|PasswordsGuessed)", alertstate="firing"}
+        for: 30m
+        labels:
+          severity: info
+        annotations:
+          summary: "TLS handshakes with {{ $labels.job }} keep failing"
+          description: "About {{ $value | printf `%.0f` }} handshakes failed in the last five minutes."
+          panel: Failures / Failed logins
+          runbook: "`carillonctl status` shows the latest causes. Check the client's certificate, its clock, and the CA that it trusts."

@@ -25,6 +25,8 @@ const REQUESTS = {
   post_work_queues_name_replay: { name: 'jobs' },
   WorkQueueService_ReplayWorkQueue: { name: 'jobs' },
   ClientService_GetClient: { clientId: 'api-2' },
+  ClientService_GetClientStory: { clientId: 'api-2' },
+  get_client_stories_clientId: { clientId: 'api-2' },
   ClientService_DisconnectClient: { clientId: 'api-3' },
   ClientService_DeleteSession: { clientId: 'api-3' },
   ClientService_GiveSession: { clientId: 'api-2', userName: 'api' },

@@ -8,10 +8,11 @@ rows:
         queries:
           "{{instance}}": up{job="$job"}
       - timeseries: Node state
-        help: Nodes that are not ready or are overloaded, and shards with stale metadata.
+        help: Nodes that are not ready, overloaded or degraded, and shards with stale metadata.
         queries:
           "{{node}} not ready": 1 - max by (node) (carillon_ready{$on})
           "{{node}} overload": max by (node) (carillon_overload{$on})
+          "{{node}} degraded": max by (node) (carillon_degraded{$on})
           "{{node}} stale shards": max by (node) (carillon_metadata_stale_shards{$on})
       - timeseries: Failed logins
         help: Rejected includes unavailable, where the cause is the broker or its authentication backend.
@@ -74,6 +75,23 @@ rows:
         queries:
           zones: max(carillon_cluster_zones{$on})
           survives: max(carillon_cluster_survives_zone_loss{$on})
+      - timeseries: Troubled clients
+        help: Consumers that acknowledge nothing, denied subscriptions, and clients that were disconnected for their own fault.
+        queries:
+          stuck consumers: sum(carillon_consumers_stalled{$on})
+          denied subscriptions: sum(increase(carillon_subscriptions_refused_total{$on,cause="not-authorized"}[$__rate_interval]))
+          disconnected: sum(increase(carillon_disconnects_total{$on,cause=~"protocol-error|slow-reader"}[$__rate_interval]))
+      - timeseries: Redundancy
+        help: Nodes that the cluster lacks for cluster.replicas, and shards with a replica that is missing or not in sync.
+        queries:
+          missing nodes: max(carillon_cluster_replicas_missing{$on})
+          under-replicated shards: max(carillon_cluster_shards_under_replicated{$on})
+      - timeseries: Differences between nodes
+        help: Settings and password or ACL files that differ, and feature levels that are not finalized.
+        queries:
+          settings: max(carillon_cluster_settings_differing{$on})
+          files: sum(max by (file) (carillon_access_file_fingerprint{$on}) != bool min by (file) (carillon_access_file_fingerprint{$on}))
+          feature levels: max(carillon_feature_level_supported{$on}) - max(carillon_feature_level{$on})
   - title: An integration is down
     panels:
       - timeseries: Failing sinks

@@ -204,3 +204,64 @@ tests:
         expr: ALERTS{alertstate="firing"}
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonNodesMissing", alertstate="firing", job="c", severity="critical"}', value: 1}
+
+  - name: a removed node, a replica that stays behind, and nodes that differ
+    interval: 1m
+    input_series:
+      - series: carillon_cluster_replicas_missing{job="c", node="a"}
+        values: 1x40
+      - series: carillon_cluster_shards_under_replicated{job="c", node="a"}
+        values: 2x40
+      - series: carillon_cluster_settings_differing{job="c", node="a"}
+        values: 1x40
+      - series: carillon_access_file_fingerprint{job="c", node="a", file="acl.file"}
+        values: 7x40
+      - series: carillon_access_file_fingerprint{job="c", node="b", file="acl.file"}
+        values: 7x10 9x30
+    promql_expr_test:
+      - eval_time: 9m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples: []
+      - eval_time: 15m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonNoRedundancy", alertstate="firing", job="c", severity="warning"}', value: 1}
+      - eval_time: 35m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonNoRedundancy", alertstate="firing", job="c", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonUnderReplicated", alertstate="firing", job="c", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonConfigMismatch", alertstate="firing", job="c", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonAccessFilesDiffer", alertstate="firing", file="acl.file", job="c", severity="warning"}', value: 1}
+
+  - name: one node misses a renewal
+    interval: 1m
+    input_series:
+      - series: carillon_tls_leaf_expiry_timestamp_seconds{job="c", node="a", certificate="cluster.tls"}
+        values: 1500000x80
+      - series: carillon_tls_leaf_expiry_timestamp_seconds{job="c", node="b", certificate="cluster.tls"}
+        values: 1500000x9 9000000x70
+    promql_expr_test:
+      - eval_time: 65m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples: []
+      - eval_time: 75m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonCertificateNotRenewed", alertstate="firing", certificate="cluster.tls", job="c", node="a", severity="warning"}', value: 1}
+
+  - name: an upgrade stays unfinalized for a day
+    interval: 1m
+    input_series:
+      - series: carillon_feature_level{job="c", node="a"}
+        values: 4x1450
+      - series: carillon_feature_level_supported{job="c", node="a"}
+        values: 5x1450
+    promql_expr_test:
+      - eval_time: 23h
+        expr: ALERTS{alertstate="firing"}
+        exp_samples: []
+      - eval_time: 1445m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonUpgradeNotFinalized", alertstate="firing", job="c", severity="info"}', value: 1}

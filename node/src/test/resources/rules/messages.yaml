@@ -293,3 +293,27 @@ tests:
         expr: ALERTS{alertstate="firing"}
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonStreamReaderLagging", alertstate="firing", job="c", reader="stopped", severity="warning"}', value: 1}
+
+  - name: a stuck consumer, and clients that keep being denied or disconnected
+    interval: 1m
+    input_series:
+      - series: carillon_consumers_stalled{job="c", node="a"}
+        values: 1x40
+      - series: carillon_subscriptions_refused_total{job="c", node="a", cause="not-authorized"}
+        values: 0+1x40
+      - series: carillon_disconnects_total{job="c", node="a", cause="protocol-error"}
+        values: 0+1x40
+    promql_expr_test:
+      - eval_time: 4m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples: []
+      - eval_time: 10m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonConsumerStalled", alertstate="firing", job="c", severity="warning"}', value: 1}
+      - eval_time: 35m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonConsumerStalled", alertstate="firing", job="c", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonSubscriptionsDenied", alertstate="firing", job="c", severity="info"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonClientsDisconnected", alertstate="firing", job="c", severity="info"}', value: 1}

@@ -217,3 +217,42 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonNodeRestarting", alertstate="firing", job="c", node="a", severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="CarillonMetadataStale", alertstate="firing", job="c", node="a", severity="warning"}', value: 1}
+
+  - name: a certificate expires on a degraded node
+    interval: 1m
+    input_series:
+      - series: carillon_tls_leaf_expiry_timestamp_seconds{job="c", node="a", certificate="admin.tls"}
+        values: 600x20
+      - series: carillon_certificate_expiry_timestamp_seconds{job="c", node="a"}
+        values: 600x20
+      - series: carillon_degraded{job="c", node="a"}
+        values: 1x20
+    promql_expr_test:
+      - eval_time: 5m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonCertificateEnds", alertstate="firing", job="c", node="a", severity="warning"}', value: 1}
+      - eval_time: 15m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonCertificateExpired", alertstate="firing", certificate="admin.tls", job="c", node="a", severity="critical"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonNodeDegraded", alertstate="firing", job="c", node="a", severity="warning"}', value: 1}
+
+  - name: a few clients keep failing to connect
+    interval: 1m
+    input_series:
+      - series: carillon_connects_total{job="c", node="a", outcome="refused"}
+        values: 0+1x40
+      - series: carillon_connects_unavailable_total{job="c", node="a"}
+        values: 0x40
+      - series: carillon_tls_failures_total{job="c", node="a"}
+        values: 0+1x40
+    promql_expr_test:
+      - eval_time: 25m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples: []
+      - eval_time: 35m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonClientsRejected", alertstate="firing", job="c", severity="info"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonHandshakesFailing", alertstate="firing", job="c", severity="info"}', value: 1}

@@ -276,7 +276,9 @@ public final class Bans implements BanCheck, AutoCloseable {
     }
 
     private static @Nullable String describe(@Nullable Ban ban) {
-        return ban == null ? null : ban.value() + " is banned: " + ban.reason();
+        return ban == null
+                ? null
+                : ban.value() + " is banned" + (ban.reason().isEmpty() ? "" : ": " + ban.reason());
     }
 
     /** Stops retrying the migration; the next start resumes it. */

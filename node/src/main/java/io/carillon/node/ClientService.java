@@ -230,7 +230,9 @@ public final class ClientService implements ConnectionHandlers {
         clients.forEach(
                 client -> {
                     if (ban.isFor(client.clientId(), client.userName(), client.address())) {
-                        clients.disconnect(client.clientId(), "banned: " + ban.reason());
+                        clients.disconnect(
+                                client.clientId(),
+                                ban.reason().isEmpty() ? "banned" : "banned: " + ban.reason());
                     }
                 });
     }

@@ -34,7 +34,8 @@ final class AlertRulesIT {
             assertTrue(
                     tests.indexOf('"' + name.replace("Carillon", "") + '"') >= 0,
                     name + " has no test");
-            assertTrue(alert.part("labels").text("severity").matches("warning|critical"), name);
+            assertTrue(
+                    alert.part("labels").text("severity").matches("info|warning|critical"), name);
             assertTrue(!Rules.panelQueries(name).isEmpty(), name);
             Source annotations = alert.part("annotations");
             Stream.of("summary", "description", "runbook")

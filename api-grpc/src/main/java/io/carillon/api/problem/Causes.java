@@ -58,7 +58,7 @@ public final class Causes {
                             NO_LEADER + "ShardWithoutLeader NodeDown NodeDegraded UnderReplicated"),
                     rule("ShardWithoutLeader", Reach.CLUSTER, NO_LEADER),
                     rule("NodeDown", Reach.SUBJECT, "PeerUnreachable PeerSlow"),
-                    rule("NodeDown NodesMissing NoRedundancy", Reach.CLUSTER, "ZoneLossRisk"),
+                    rule("NodeDown NoRedundancy", Reach.CLUSTER, "ZoneLossRisk"),
                     rule(
                             "DiskFull StoreFailed StoreCorrupt",
                             Reach.CLUSTER,

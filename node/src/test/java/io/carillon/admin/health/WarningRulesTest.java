@@ -1,10 +1,12 @@
 package io.carillon.admin.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.api.between.Observation;
 import io.carillon.api.problem.Causes;
+import io.carillon.api.problem.ClusterProblems;
 import io.carillon.api.v1.Finding;
 import io.carillon.metrics.Sample;
 import java.io.IOException;
@@ -29,6 +31,35 @@ final class WarningRulesTest {
             delimiter = '|',
             textBlock =
                     """
+                    ClientsRejected | connects_total:outcome:refused=0+20 connects_total:outcome:accepted=0+20
+                    HandshakesFailing | tls_failures_total=0+1
+                    SubscriptionsDenied | subscriptions_refused_total:cause:not-authorized=0+1
+                    ClientsDisconnected | disconnects_total:cause:protocol-error=0+1
+                    PasswordsGuessed | logins_total:outcome:held-off=0+1 connects_total:outcome:refused=0+1
+                    ConsumerStalled | consumers_stalled=1
+                    NoMajority | cluster_majority=0 ready=0 cluster_member_up:peer:n2=0 cluster_shards_without_quorum=3
+                    NodeDown | cluster_member_up:peer:n2=0 peer_up:peer:n2=0 cluster_shards_under_replicated=3
+                    NodeNotReady | ready=0
+                    NodeDrained | cluster_drained=1 ready=0
+                    NodeDegraded | degraded=1
+                    NodeSlow | cluster_slow=1
+                    ConfigMismatch | cluster_settings_differing=1
+                    UpgradeNotFinalized | feature_level=4 feature_level_supported=5
+                    PeerUnreachable | peer_up:peer:n2=0 cluster_member_up:peer:n2=1
+                    PeerSlow | peer_refused_total:peer:n2=0+1
+                    NoRedundancy | cluster_replicas_missing=1
+                    UnderReplicated | cluster_shards_under_replicated=1
+                    ShardWithoutLeader | shards_leaderless=1 canary_shards_failing=1
+                    ShardBehind | shard_apply_lag_entries:shard:3=10001
+                    ZoneLossRisk | cluster_zones=2 cluster_survives_zone_loss=0
+                    CertificateExpired | tls_leaf_expiry_timestamp_seconds:certificate:admin.tls=9 tls_expiry_timestamp_seconds:certificate:admin.tls=9
+                    DiskSlow | log_sync_seconds_count=0+20 log_sync_seconds_bucket:le:0.25=0+10 cluster_slow=1
+                    DiskFull | disk_free_bytes=9 disk_free_min_bytes=10 publishes_refused_total:cause:not-stored=0+1
+                    StoreHeldBack | store_writes_stopped=1
+                    LoopsLate | loop_delay_seconds_count=0+60 loop_delay_seconds_bucket:le:0.25=0+50
+                    BuffersShort | buffer_bytes:memory:direct=80 buffer_max_bytes=100
+                    Fault | loop_failures_total=0+1
+                    SinkDown | sink_failing_queues:sink:s=1 sink_oldest_age_seconds:sink:s=301
                     Overloaded | overload=1
                     ConnectionsRefused | sessions_refused_total=0+1
                     LoginsFailing | connects_unavailable_total=0+3
@@ -92,10 +123,11 @@ final class WarningRulesTest {
     @ValueSource(
             strings = {
                 "dropped_total:cause:offline-qos0=0+9 dropped_total:cause:expired=0+9",
-                "connects_total:outcome:refused=0+20 connects_total:outcome:accepted=0+20",
                 "bridge_connected:bridge:b=0 bridge_failures_total:bridge:b=0",
                 "delivery_seconds_count=0+1000 delivery_seconds_bucket:le:1.0=0+999",
                 "disk_free_bytes=11 disk_free_min_bytes=10",
+                "log_sync_seconds_count=0+4 log_sync_seconds_bucket:le:0.25=0+3",
+                "disconnects_total:cause:taken-over=0+9 disconnects_total:cause:keep-alive=0+9",
                 "api_token_expiry_timestamp_seconds=0"
             })
     void normalEventsRaiseNone(String series) {
@@ -130,6 +162,27 @@ final class WarningRulesTest {
                 after(
                         1,
                         "queue_left_total:outcome:dropped-disk-budget=1 queue_overflow_total=1 dropped_total:cause:queue-full=1"));
+    }
+
+    @Test
+    void eachProblemHasAnAlertAnEffectAndARunbookEntry() throws IOException {
+        StringBuilder alerts = new StringBuilder();
+        try (Stream<Path> files = Files.list(Path.of("../helm/carillon/rules"))) {
+            for (Path file : files.toList()) {
+                alerts.append(Files.readString(file));
+            }
+        }
+        String runbook = Files.readString(Path.of("docs/monitoring.md"));
+        for (Finding problem :
+                Stream.concat(
+                                rules.stream().map(WarningRule::problem),
+                                ClusterProblems.ALL.stream())
+                        .toList()) {
+            String alert = problem.getAlert();
+            assertTrue(alerts.indexOf("- alert: " + alert + "\n") >= 0, alert + " has no alert");
+            assertTrue(runbook.contains("### " + alert + "\n"), alert + " has no runbook entry");
+            assertFalse(problem.getEffect().isEmpty(), alert + " has no effect");
+        }
     }
 
     private List<String> after(int minutes, String series) {
