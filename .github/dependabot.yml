@@ -20,6 +20,10 @@ updates:
       browser-tests:
         patterns: ['*']
 
+  - package-ecosystem: docker
+    directory: /docker
+    schedule: {interval: weekly}
+
   - package-ecosystem: github-actions
     directory: /
     schedule: {interval: monthly}
