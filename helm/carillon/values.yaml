@@ -133,7 +133,8 @@ service:
   ipFamilies: []
   ipFamilyPolicy: ""
 
-# Routes the path of listeners.ws through an ingress controller, which terminates TLS.
+# Routes the path of listeners.ws through an ingress controller, which terminates TLS. To see client addresses behind it,
+# or behind a gateway, list the proxy's network in config.listeners.ws.trustedProxies.
 ingress:
   enabled: false
   className: ""

@@ -14,6 +14,8 @@ httpRoute:
   parentRefs: [{name: public, namespace: gateways, sectionName: https}]
   hostnames: ["*.example.org"]
 config:
+  listeners:
+    ws: {trustedProxies: [10.244.0.0/16], forwardedHeader: forwarded}
   admin:
     bind: 0.0.0.0:9883
     http: {bind: "0.0.0.0:8480"}
