@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [tests, simulate, planted, faults, fuzz]
+        stage: [tests, simulate, planted, faults, clients, fuzz]
     runs-on: ubuntu-24.04
     # The tests need Debian's packages, network namespaces, loop devices and cgroups.
     container:

@@ -1,5 +1,7 @@
 package io.carillon.apps;
 
+import io.carillon.apps.reconnect.ClientProgram;
+import io.carillon.apps.reconnect.ReconnectRun;
 import io.carillon.apps.run.Scenario;
 import io.carillon.apps.scenario.Scenarios;
 import io.carillon.bench.cli.CommandLines;
@@ -48,6 +50,18 @@ public final class AppsMain implements Callable<Integer> {
                 "the default columns are then Mosquitto, the last two releases and this build, on one node and on three"
             })
     private boolean ordinary;
+
+    @Option(
+            names = "--reconnects",
+            description =
+                    "instead of the table, checks that client libraries return after restarts and kills; needs haproxy")
+    private boolean reconnects;
+
+    @Option(
+            names = "--client",
+            paramLabel = "NAME=COMMAND",
+            description = "adds a client program to --reconnects; see benchmarks/README.md")
+    private List<String> clients = List.of();
 
     @Option(
             names = "--scenarios",
@@ -118,6 +132,9 @@ public final class AppsMain implements Callable<Integer> {
                 Project.of(Path.of(System.getProperty("carillon.benchmarks", "benchmarks")));
         Path directory =
                 work == null ? project.benchmarks().resolve("target/apps") : work.toAbsolutePath();
+        if (reconnects) {
+            return checkReconnects(project, directory);
+        }
         Suite suite =
                 new Suite(
                         project,
@@ -131,12 +148,30 @@ public final class AppsMain implements Callable<Integer> {
         try (var _ = WorkFolder.lock(directory)) {
             suite.run(columns).forEach(table::add);
         }
-        String page = heading(environment) + table.text();
+        return report(heading(environment) + table.text(), table.passed());
+    }
+
+    private int checkReconnects(Project project, Path directory) throws IOException {
+        List<ClientProgram> additional = clients.stream().map(ClientProgram::parse).toList();
+        try (var _ = WorkFolder.lock(directory)) {
+            ReconnectRun.Outcome outcome = ReconnectRun.execute(project, directory, additional);
+            String heading =
+                    """
+                    # Reconnects of client libraries
+                    Carillon %s. Cells show how long after the cluster's recovery a client received a message again.
+
+                    """
+                            .formatted(Version.WITH_COMMIT);
+            return report(heading + outcome.text(), outcome.passed());
+        }
+    }
+
+    private int report(String page, boolean passed) throws IOException {
         System.out.print(page);
         if (results != null) {
             Files.writeString(results, page);
         }
-        return table.passed() ? 0 : 1;
+        return passed ? 0 : 1;
     }
 
     private List<String> defaultBrokers() {
