@@ -9,16 +9,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the versions applied in this turn, the last of each source only, and confirms them at
- * its end. It waits for what was begun before it was applied, but not for ever; what is applied
- * meanwhile waits behind it. One that is lost is made up for: who misses it tells a digest again.
- * On the loop.
+ * Confirms applied versions to their announcers, once per turn and only the latest of each source.
+ * A confirmation first waits, for a limited time, for the {@link InFlightWork} that began before
+ * it. Later confirmations wait behind it. If one is lost, its announcer sends a digest again. On
+ * the loop.
  */
 final class Acknowledgements {
     private final InterestContext here;
     private Map<NodeId, Map<InterestSource, Position>> turn = new LinkedHashMap<>();
 
-    /** What waits for prior work; null if nothing does. */
+    /** The confirmations that wait for in-flight work, or null. */
     private @Nullable Map<NodeId, Map<InterestSource, Position>> waiting;
 
     Acknowledgements(InterestContext here) {
@@ -39,7 +39,9 @@ final class Acknowledgements {
         here.send(announcingNode, new Applied(List.of(new Position(sourceEpoch, Position.LOADED))));
     }
 
-    /** Tells an announcer whose source epoch is over of the later one; confirms nothing of that. */
+    /**
+     * Notifies an outdated announcer of its source's later epoch, without confirming any version.
+     */
     void refer(NodeId announcingNode, SourceEpoch later) {
         turn.computeIfAbsent(announcingNode, _ -> new LinkedHashMap<>())
                 .putIfAbsent(later.source(), new Position(later, 0));
@@ -47,8 +49,8 @@ final class Acknowledgements {
     }
 
     /**
-     * The stream to the peer is gone: what it is told from now on begins with the next one, where
-     * this would confirm what may be forgotten by then.
+     * Drops the peer's unsent confirmations when its stream ends. On the next stream they could
+     * confirm changes that this node no longer has.
      */
     void forget(NodeId peer) {
         turn.remove(peer);
@@ -70,17 +72,18 @@ final class Acknowledgements {
     }
 
     /**
-     * Half of what a barrier waits: a shard that nobody leads keeps what is retained there under
-     * way, and peers are not to take this node for stuck by that.
+     * Half of a barrier's timeout. Retained messages for a shard without a leader stay in flight
+     * indefinitely, and peers must not consider this node stuck because of them.
      */
     private long priorMillisMax() {
         return here.settings().barrierMillisMax() / 2;
     }
 
-    @SuppressWarnings("ReferenceEquality") // these, and not others that say the same
+    @SuppressWarnings(
+            "ReferenceEquality") // identifies the batch; an equal one is a different batch
     private void send(Map<NodeId, Map<InterestSource, Position>> due) {
         if (due != waiting) {
-            return; // sent already
+            return; // already sent
         }
         waiting = null;
         due.forEach(

@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Speaks for one owner: each change gets the owner's next version, those of a turn go to all peers
- * as one message. Until {@link #begin} nothing is said, so that an owner whose strings are many can
- * be read first; peers keep what they knew of it before. On the loop.
+ * Announces the strings of one source. Each change gets the source's next version, and the changes
+ * of a turn go to all peers in one message. Nothing is sent before {@link #begin}, so that a large
+ * source can be loaded first; until then peers keep their previous copy. On the loop.
  */
 public final class Announcer {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.interest");
@@ -60,11 +60,10 @@ public final class Announcer {
     }
 
     /**
-     * The owner wants the string, or wants it with other attributes from now on. After {@link
-     * #resign} this does nothing.
+     * Adds a string, or replaces its attributes. Does nothing after {@link #resign}.
      *
-     * @throws IllegalArgumentException if the string is longer than 65,535 characters or holds half
-     *     a surrogate pair
+     * @throws IllegalArgumentException if the string is longer than 65,535 characters or contains
+     *     an unpaired surrogate
      */
     public void announce(String string, Attributes attributes) {
         here.loop().assertInside();
@@ -114,7 +113,7 @@ public final class Announcer {
         return speaks();
     }
 
-    /** The owner doesn't want the string any more; nothing if it didn't, or after a resignation. */
+    /** Removes a string. Does nothing if it is not announced, or after {@link #resign}. */
     public void withdraw(String string) {
         here.loop().assertInside();
         long hash = here.hash().of(string);
@@ -124,7 +123,7 @@ public final class Announcer {
         }
     }
 
-    /** What was announced so far is all that the owner wants: peers may be told. */
+    /** Starts sending to peers. Call it once all of the source's strings have been announced. */
     public void begin() {
         here.loop().assertInside();
         if (begun || resigned) {
@@ -158,7 +157,7 @@ public final class Announcer {
         home.resigned(this, then);
     }
 
-    /** True from {@link #begin} on, until a resignation or until a later epoch is heard of. */
+    /** True after {@link #begin}, until it resigns or learns of a later epoch. */
     public boolean speaks() {
         here.loop().assertInside();
         return begun && !superseded && !resigned;
@@ -207,7 +206,7 @@ public final class Announcer {
         }
     }
 
-    /** The peer is out of reach, and may act on what it knows for a while. */
+    /** Stops sending to an unreachable peer. Barriers still wait for it, as its lease may last. */
     void restPeer(NodeId peer) {
         Follower follower = followers.get(peer);
         if (follower != null) {
@@ -215,13 +214,13 @@ public final class Announcer {
         }
     }
 
-    /** True if the peer lacks nothing that matters. */
+    /** See {@link Follower#isLevel}. Always true while this announcer is not active. */
     boolean isLevel(NodeId peer) {
         Follower follower = followers.get(peer);
         return !speaks() || follower != null && follower.isLevel();
     }
 
-    /** The barrier does not wait any longer. */
+    /** Notes that the barrier has timed out; see {@link Follower#overtaken}. */
     void overtaken(Barrier barrier) {
         followers.values().forEach(each -> each.overtaken(barrier));
     }
@@ -230,7 +229,7 @@ public final class Announcer {
         return followers.get(peer);
     }
 
-    /** Sends what the turn has collected. */
+    /** Sends the changes of this turn. */
     void flush() {
         if (turn.isEmpty()) {
             return;
@@ -244,7 +243,7 @@ public final class Announcer {
         turnChars = 0;
     }
 
-    /** Has the barrier wait for each peer that lacks something. */
+    /** Makes the barrier wait for each peer that has not confirmed the current version. */
     void enlist(Barrier barrier) {
         if (speaks()) {
             followers.values().forEach(each -> each.enlist(barrier, version));
@@ -266,7 +265,7 @@ public final class Announcer {
 
     void answer(NodeId peer, Ask ask) {
         if (speaks() && ask.sourceEpoch().epoch().equals(epoch)) {
-            flush(); // the answer is as of a version, and all up to that version is on its way
+            flush(); // the response names a version, so all changes up to it must be sent first
             if (covering.isEmpty()
                     || here.send(
                             peer,
@@ -277,8 +276,9 @@ public final class Announcer {
     }
 
     /**
-     * Somebody has heard of a later epoch. A shard has got another leader, then. A node speaks for
-     * itself, so it has lost count of its starts, and goes on above.
+     * Handles the news of a later epoch. For a shard it means that another node leads, so this
+     * announcer stops. A node is its own only announcer, so it must have lost its start count, and
+     * it continues with a higher epoch.
      */
     void supersede(Epoch later) {
         if (superseded || later.compareTo(epoch) <= 0) {
@@ -298,13 +298,13 @@ public final class Announcer {
                         source,
                         sourceEpoch());
                 followers.values().forEach(each -> each.restart(version));
-                rewritePages(); // they bear the source epoch
+                rewritePages(); // pages contain the epoch
             }
         }
         here.touched().run();
     }
 
-    /** All pages of the shared map are written again, by and by. */
+    /** Marks all of its pages in the shared map to be written again. */
     void rewritePages() {
         unwrittenPages.set(0, SharedPages.PAGES);
     }

@@ -8,16 +8,16 @@ import io.carillon.cluster.interest.Message.Split;
 import java.util.List;
 
 /**
- * Answers questions about a range of hashes: that it is the same, what is wanted in it if that is
- * little, or the digests of its parts. Where both have most in common, parts are made so small that
- * few strings are sent for a difference; where they don't, so large that a page is worth its round
- * trip. What is much is never one answer, so that the asker's loop gets to other work in between.
+ * Responds to a repair's request for a range of hashes: with "same", with the range's strings if
+ * they are few, or with the digests of its parts. If both sides have most strings in common, the
+ * parts are small, so that a difference costs few strings. Otherwise they are large, to save round
+ * trips. Each response is bounded, so that the requester's loop can do other work in between.
  */
 final class Answers {
-    /** A page with so few strings is cheaper than another question. */
+    /** Sending this many strings is cheaper than another round trip. */
     private static final int STRINGS_AT_ONCE = 16;
 
-    /** A page where most has to be added or removed. */
+    /** The page size when the two sides have little in common. */
     private static final int STRINGS_PER_PAGE_MAX = 512;
 
     private static final int CHARS_PER_PAGE_MAX = 256 << 10;

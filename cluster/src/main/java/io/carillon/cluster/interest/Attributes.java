@@ -3,9 +3,8 @@ package io.carillon.cluster.interest;
 import io.carillon.bytes.FieldWriter;
 import java.util.Arrays;
 
-/** A few bytes that go with a wanted string, such as a count; most strings have none. Immutable. */
+/** Optional bytes that accompany a wanted string, such as a count. Immutable. */
 public final class Attributes {
-    /** Longer ones are refused. */
     public static final int BYTES_MAX = 32_768; // below feature level 4, peers accept 1,024
 
     public static final Attributes NONE = new Attributes(new byte[0]);
@@ -17,7 +16,7 @@ public final class Attributes {
     }
 
     /**
-     * A copy of the bytes.
+     * Copies the bytes.
      *
      * @throws IllegalArgumentException if there are more than {@link #BYTES_MAX}
      */
@@ -33,7 +32,7 @@ public final class Attributes {
         return bytes.length == 0;
     }
 
-    /** The caller's own copy. */
+    /** Returns a copy. */
     public byte[] bytes() {
         return bytes.clone();
     }
@@ -42,7 +41,7 @@ public final class Attributes {
         return bytes.length;
     }
 
-    /** A number that tells contents apart; 0 for none. The same on all nodes. */
+    /** A hash of the bytes that is the same on all nodes; 0 if they are empty. */
     long fingerprint() {
         long h = 0;
         for (byte b : bytes) {

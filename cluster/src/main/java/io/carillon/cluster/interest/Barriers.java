@@ -8,9 +8,9 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds callers until peers have applied what was announced. All callers of a turn share one
- * barrier; when {@link #WAITING_MAX} of them wait, callers gather in the next one for longer than a
- * turn. On the loop.
+ * Makes callers wait until peers have applied the announced changes. All callers of a turn share
+ * one barrier. While {@link #WAITING_MAX} barriers are open, new callers share the next one across
+ * turns. On the loop.
  */
 final class Barriers {
     private static final int WAITING_MAX = 1_024;
@@ -24,8 +24,8 @@ final class Barriers {
     private int waiting;
 
     /**
-     * @param overtaken told of a barrier that takes too long; says for how many milliseconds more
-     *     it has to wait
+     * @param overtaken is called when a barrier times out, and returns how many more milliseconds
+     *     it must wait for leases to end
      */
     Barriers(
             Loop loop,
@@ -44,12 +44,12 @@ final class Barriers {
         return waiting;
     }
 
-    /** True if somebody is to wait who does not yet. */
+    /** Returns true if callers have joined a barrier that has not been sent yet. */
     boolean isGathering() {
         return gathering != null;
     }
 
-    /** Completes after what is announced by now has reached the peers. */
+    /** Completes once peers have applied everything that has been announced so far. */
     CompletionStage<Void> join() {
         if (gathering == null) {
             gathering = new CompletableFuture<>();
@@ -59,10 +59,10 @@ final class Barriers {
     }
 
     /**
-     * Lets what has gathered wait for the peers; to be called once all changes of the turn are
-     * sent.
+     * Closes the current barrier to new callers, and starts its wait. Call it after all changes of
+     * the turn have been sent.
      *
-     * @param enlist has the barrier await each peer that lacks something
+     * @param enlist makes the barrier await each peer that has unconfirmed changes
      */
     void seal(Consumer<Barrier> enlist) {
         if (gathering == null || waiting >= WAITING_MAX) {
@@ -79,7 +79,7 @@ final class Barriers {
         barrier.arrived();
     }
 
-    /** Lets all go that gather. */
+    /** Releases the callers of the barrier that has not been sealed yet. */
     void close() {
         if (gathering != null) {
             gathering.complete(null);
@@ -91,7 +91,7 @@ final class Barriers {
         private final CompletableFuture<Void> reached;
         private Loop.@Nullable Timer timer;
 
-        /** One more than confirmations, until all are enlisted. */
+        /** The outstanding confirmations, plus one until all peers are enlisted. */
         private int missing = 1;
 
         private boolean over;

@@ -63,7 +63,7 @@ final class BulkRead {
         cancelled = true;
     }
 
-    /** True if no page came for some ticks. */
+    /** Call it on each tick. Returns true once no page has arrived for several ticks. */
     boolean isStuck() {
         idleTicks++;
         return idleTicks > IDLE_TICKS_MAX;
@@ -98,7 +98,8 @@ final class BulkRead {
                 here.counters().stringsLoaded += page.wants().size();
             }
         } catch (MalformedMessage e) {
-            here.counters().refusedMessages++; // the announcer has what stood there
+            here.counters()
+                    .refusedMessages++; // the repair will fetch these strings from the announcer
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.carillon.cluster.interest;
 
-/** Counters of this package. On the loop. */
+/** The counters behind {@link InterestStats}. On the loop. */
 final class Counters {
     long changesAnnounced;
     long changesApplied;

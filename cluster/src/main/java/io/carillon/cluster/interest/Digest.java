@@ -1,10 +1,10 @@
 package io.carillon.cluster.interest;
 
 /**
- * The digest of a set of wanted strings, independent of their order: how many, and a sum of 128
- * bits over a 64-bit fingerprint of each.
+ * An order-independent digest of a set of strings: their count, and two 64-bit sums over a
+ * fingerprint of each.
  *
- * @param high the upper half of the sum; carries don't come over from the lower
+ * @param high the first sum; it takes no carry from {@code low}
  */
 record Digest(long count, long high, long low) {
     static final Digest EMPTY = new Digest(0, 0, 0);

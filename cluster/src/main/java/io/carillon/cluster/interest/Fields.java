@@ -20,7 +20,7 @@ final class Fields {
     private static final int ADD_WITH_ATTRIBUTES = 2;
     private static final int REMOVE = 3;
 
-    /** A source epoch takes at least so many bytes, and what is counted after it is not shorter. */
+    /** The smallest encoding of a source epoch, and so of any list item that begins with one. */
     static final int SOURCE_EPOCH_BYTES_MIN = 4;
 
     static final int CHANGE_BYTES_MIN = 2;

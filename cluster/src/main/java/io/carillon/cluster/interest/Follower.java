@@ -12,22 +12,22 @@ final class Follower {
     private final InterestContext here;
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
-    /** What the peer has confirmed; -1 for nothing. */
+    /** The version that the peer has confirmed, or -1. */
     private long applied = -1;
 
-    /** What it has to have confirmed since it came into reach, to be counted on. */
+    /** The version that the peer must confirm before its lease is renewed. */
     private long needed;
 
-    /** The version of the digest that the peer was told last. */
+    /** The version of the last digest that was sent to the peer. */
     private long told;
 
-    /** The version at the last tick: what is still missing of it at the next one has got stuck. */
+    /** The version at the last tick. A peer that has not confirmed it by the next tick is stuck. */
     private long versionAtTick = -1;
 
-    /** A digest is to be told at the end of this turn. */
+    /** Whether a digest must be sent at the end of this turn. */
     private boolean due = true;
 
-    /** No changes are sent until the peer was told a digest: it will fetch what it lacks. */
+    /** While set, no changes are sent. The next digest makes the peer fetch what it lacks. */
     private boolean behind = true;
 
     Follower(NodeId peer, InterestContext here, long version) {
@@ -36,18 +36,21 @@ final class Follower {
         this.needed = version;
     }
 
-    /** True if the peer lacks nothing that others did not wait for it to apply. */
+    /**
+     * True if the peer has confirmed all changes for which no barrier waits any more, so that its
+     * lease may be renewed.
+     */
     boolean isLevel() {
         return applied >= needed;
     }
 
-    /** The peer is out of reach: what it confirmed counts, and nothing is sent. */
+    /** Stops sending to an unreachable peer. Its confirmations remain valid. */
     void rest() {
         due = false;
         behind = true;
     }
 
-    /** Sends changes that end with this version, unless the peer has too many of them already. */
+    /** Sends changes that end with this version, unless the peer has too many unconfirmed ones. */
     void send(byte[] changes, long version) {
         if (behind) {
             return;
@@ -63,21 +66,23 @@ final class Follower {
         return due;
     }
 
-    /** Whether the peer should be told a digest at this tick. */
+    /** Call it on each tick. Returns true if the peer needs a digest. */
     boolean isStuck(long version) {
         boolean stuck = behind || applied < versionAtTick;
         versionAtTick = version;
         return stuck;
     }
 
-    /** The peer was sent a digest of this version, or there was no room for it. */
+    /** Records an attempt to send a digest of this version. */
     void told(long version, boolean sent) {
         due = false;
         behind = !sent;
         told = sent ? version : told;
     }
 
-    /** The barrier waits no longer; what it waited for is to be confirmed before all else. */
+    /**
+     * The barrier has timed out, so the peer must confirm its version before its lease is renewed.
+     */
     void overtaken(Barrier by) {
         for (Waiting each : waiting) {
             if (each.barrier().equals(by)) {
@@ -86,7 +91,7 @@ final class Follower {
         }
     }
 
-    /** The peer has to start anew: nothing that it confirmed counts any more. */
+    /** Discards the peer's confirmations, so that it must confirm the current version again. */
     void restart(long version) {
         applied = -1;
         needed = version;
@@ -94,7 +99,7 @@ final class Follower {
         behind = true;
     }
 
-    /** The peer has to confirm anew what it has, which says nothing against counting on it. */
+    /** Requires a new confirmation for the next barrier, without affecting the peer's lease. */
     void doubt() {
         if (isLevel()) {
             needed = -1;
@@ -103,7 +108,7 @@ final class Follower {
         due = true;
     }
 
-    /** Has the barrier wait, unless the peer has applied this version. */
+    /** Makes the barrier wait for the peer, unless it has confirmed this version. */
     void enlist(Barrier barrier, long version) {
         if (applied >= version) {
             return;
@@ -122,7 +127,7 @@ final class Follower {
         release();
     }
 
-    /** Nobody is to wait for this peer and owner any more. */
+    /** Releases all barriers that wait for this peer and source, now and in future. */
     void end() {
         applied = Long.MAX_VALUE;
         release();

@@ -23,7 +23,7 @@ final class HeldWants {
         this.source = source;
     }
 
-    /** Strings will come in the order of their hashes, up to so many in all. */
+    /** Sizes the tables for this many strings in total, which will arrive in hash order. */
     void reserve(long strings) {
         whole.reserve(strings - summarized.size());
         summarized.reserve(strings - whole.size());
@@ -70,7 +70,7 @@ final class HeldWants {
         }
     }
 
-    /** Makes the range hold just these. */
+    /** Replaces the contents of the range. */
     void replace(Range range, List<Change.Add> wants) {
         Set<Long> wanted = HashSet.newHashSet(wants.size());
         for (Change.Add each : wants) {

@@ -3,17 +3,17 @@ package io.carillon.cluster.interest;
 import io.carillon.cluster.NodeId;
 
 /**
- * Work that this node began on earlier knowledge. Whoever hears that it knows more may rely on that
- * being done.
+ * Work that this node began with older routes. A peer that receives this node's confirmation of
+ * newer routes may rely on that work being complete.
  */
 @FunctionalInterface
 public interface InFlightWork {
-    /** There never is any. */
+    /** For a node that never has work in flight. */
     InFlightWork NONE = Runnable::run;
 
     /**
-     * Runs the task once all is done that is under way now: before the call returns if nothing is,
-     * else later on the loop, in the order of the calls.
+     * Runs the task once all work that is in flight now has completed. If there is none, it runs
+     * before this returns. Otherwise tasks run later on the loop, in the order of the calls.
      */
     void whenDone(Runnable task);
 

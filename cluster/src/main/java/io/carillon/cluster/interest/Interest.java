@@ -19,13 +19,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One node's part in sharing what is wanted: it speaks for some owners and listens to what other
- * nodes say of theirs.
+ * Shares wanted strings between nodes. This node announces some sources, and keeps copies of those
+ * that other nodes announce.
  *
- * <p>Changes go to each peer on its ordered stream and are confirmed when they are applied; that is
- * what {@link #reachedPeers} waits for. A digest of everything goes to a peer when it comes up and
- * now and then; who finds a difference asks for ranges until it has found it. The shared map gets
- * all in pages, and gives most of it to nodes that join.
+ * <p>Changes go to each peer on an ordered stream, and the peer confirms them once it has applied
+ * them. {@link #reachedPeers} waits for those confirmations. Each peer also gets a digest when it
+ * comes up, and periodically; if its copy differs, it compares ranges until it finds the
+ * difference. All strings are also written to the shared map, from which joining nodes load most of
+ * them.
  *
  * <p>All calls on the loop.
  */
@@ -41,7 +42,7 @@ public final class Interest implements AutoCloseable {
     private final PeerWork peerWork;
     private final Set<NodeId> peers = new LinkedHashSet<>();
 
-    /** Those whose word counts no more for the next barrier; see {@link #doubt}. */
+    /** Peers that must confirm again for the next barrier; see {@link #doubt}. */
     private final Set<NodeId> doubted = new LinkedHashSet<>();
 
     private final long ticksPerReconciliation;
@@ -102,11 +103,11 @@ public final class Interest implements AutoCloseable {
     }
 
     /**
-     * Starts to speak for an owner. Its epoch has to be another than all before, and should be
-     * later: for a shard that of its leadership, for a node one with its starting time, which a
-     * lost disk does not set back.
+     * Creates the announcer of a source. Its epoch must differ from all earlier ones, and should be
+     * later. A shard uses the epoch of its leadership. A node uses one that contains its start
+     * time, which the loss of its disk does not reset.
      *
-     * @throws IllegalStateException if this node speaks for it already
+     * @throws IllegalStateException if this node already announces the source
      */
     public Announcer speakFor(InterestSource source, Epoch epoch) {
         here.loop().assertInside();
@@ -114,8 +115,8 @@ public final class Interest implements AutoCloseable {
     }
 
     /**
-     * The stream to the peer begins, or begins anew after something may have been lost on it. The
-     * way back is the peer's own affair: it is asked to tell everything.
+     * The stream to the peer has started, or has restarted and may have lost messages. The peer is
+     * asked for the digests of all its sources.
      */
     public void peerUp(NodeId peer) {
         here.loop().assertInside();
@@ -128,8 +129,8 @@ public final class Interest implements AutoCloseable {
     }
 
     /**
-     * The stream to the peer is gone: nobody waits for it, once it may not act any more. What its
-     * owners want stays known.
+     * The stream to the peer has ended. Barriers stop waiting for the peer once its lease has
+     * ended. The copies of its sources are kept.
      */
     public void peerDown(NodeId peer) {
         here.loop().assertInside();
@@ -142,8 +143,8 @@ public final class Interest implements AutoCloseable {
     }
 
     /**
-     * A message has come from the peer, whether the way to it is up or not. It is read from its
-     * position to its limit; one that can't be understood is logged and counted.
+     * Handles a message from the peer, even if the stream to that peer is down. A malformed message
+     * is logged and counted.
      */
     public void received(NodeId from, ByteBuffer message) {
         here.loop().assertInside();
@@ -159,9 +160,8 @@ public final class Interest implements AutoCloseable {
     }
 
     /**
-     * The owner is gone for good and wants nothing any more. To be called on every node, once
-     * whatever replaces the owner is announced. Does nothing if a peer within reach speaks for the
-     * owner: it has come back.
+     * Removes a source that has gone permanently. Call it on every node, after the source's
+     * replacement has been announced. Does nothing if a reachable peer announces the source again.
      */
     public void forget(InterestSource source) {
         here.loop().assertInside();
@@ -180,8 +180,8 @@ public final class Interest implements AutoCloseable {
     }
 
     /**
-     * The peer has begun something since it confirmed what is wanted here: the next barrier waits
-     * for it to confirm that anew, and so for its {@link InFlightWork}.
+     * Makes the next barrier wait for a new confirmation from the peer, and so for the {@link
+     * InFlightWork} that the peer has begun since its last one.
      */
     public void doubt(NodeId peer) {
         here.loop().assertInside();
@@ -191,29 +191,29 @@ public final class Interest implements AutoCloseable {
     }
 
     /**
-     * True if the peer is up and has applied, since, all that was announced before: what came later
-     * is waited for. It may act on what it knows, then.
+     * True if the peer is up and has applied every change for which no barrier waits. Only then may
+     * its lease be renewed.
      */
     public boolean isLevel(NodeId peer) {
         here.loop().assertInside();
         return localSources.isLevel(peer);
     }
 
-    /** True if the peer is up and has said whom it speaks for. */
+    /** True if the peer is up and has listed the sources that it announces. */
     public boolean isMet(NodeId peer) {
         here.loop().assertInside();
         return peers.contains(peer) && remoteSources.hasGreeted(peer);
     }
 
-    /** A peer that is down may not act any more, earlier than it was owed. */
+    /** Call it when a peer has returned its lease early, so that barriers stop waiting for it. */
     public void settled() {
         here.loop().assertInside();
         localSources.settled();
     }
 
     /**
-     * What is known may be old: all peers are asked again, and nothing is complete before they have
-     * answered. What was known stays until then.
+     * Asks all peers for their digests again, because the copies may be stale. The copies stay in
+     * use, but count as incomplete until the peers have responded.
      */
     public void askAnew() {
         here.loop().assertInside();
@@ -222,20 +222,20 @@ public final class Interest implements AutoCloseable {
         touched();
     }
 
-    /** True if this node has applied all that peers within reach speak for. */
+    /** True if this node has a complete copy of every source that a reachable peer announces. */
     public boolean isCaughtUp() {
         here.loop().assertInside();
         return remoteSources.isCaughtUp();
     }
 
-    /** True if this node speaks for the owner, or has applied all that its announcer has told. */
+    /** True if this node announces the source, or has a complete copy of it. */
     public boolean knows(InterestSource source) {
         here.loop().assertInside();
         Announcer own = localSources.of(source);
         return own != null && own.hasBegun() || remoteSources.isComplete(source);
     }
 
-    /** Writes all of the shared map's pages anew, by and by: it may have lost some. */
+    /** Gradually rewrites all of this node's pages, because the shared map may have lost some. */
     public void rewriteSharedPages() {
         here.loop().assertInside();
         localSources.all().forEach(Announcer::rewritePages);
@@ -264,7 +264,7 @@ public final class Interest implements AutoCloseable {
                 counters.sharedMapFailures);
     }
 
-    /** Stops; whoever waits for peers is let go. Peers keep what they know. */
+    /** Stops, and releases all barriers. Peers keep their copies. */
     @Override
     public void close() {
         here.loop().assertInside();
@@ -300,7 +300,7 @@ public final class Interest implements AutoCloseable {
         }
     }
 
-    /** Whether the peer may speak for the owner, as far as this node's own part goes. */
+    /** Returns false if this node announces the same source in a later epoch. */
     private boolean isToBeHeard(NodeId from, SourceEpoch sourceEpoch) {
         if (sourceEpoch.source() instanceof InterestSource.OfNode of && !of.node().equals(from)) {
             throw new MalformedMessage(

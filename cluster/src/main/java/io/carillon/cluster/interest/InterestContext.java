@@ -8,8 +8,8 @@ import java.util.function.ToLongFunction;
 /**
  * The dependencies that all parts of one node's {@link Interest} share.
  *
- * @param prior what is under way by what was known before
- * @param touched asks for the end of this turn to be attended to
+ * @param prior the work that this node began with older routes
+ * @param touched schedules the work at the end of this turn
  */
 record InterestContext(
         NodeId self,
@@ -26,7 +26,7 @@ record InterestContext(
         ToLongFunction<NodeId> owed,
         Predicate<NodeId> inactive) {
 
-    /** How long the peer may still act on what it knows, though it is given up now. */
+    /** How much longer the peer's lease may last, even if it is considered down now. */
     long owedMillis(NodeId peer) {
         return owed.applyAsLong(peer);
     }
@@ -36,7 +36,7 @@ record InterestContext(
         return inactive.test(peer) && owedMillis(peer) == 0;
     }
 
-    /** False if there is no room for the message now. */
+    /** Returns false if the stream is full or down. */
     boolean send(NodeId peer, Message message) {
         return streams.send(peer, MessageCodec.encode(message));
     }

@@ -1,15 +1,15 @@
 package io.carillon.cluster.interest;
 
 /**
- * Times and bounds of {@link Interest}.
+ * The intervals and limits of {@link Interest}.
  *
- * @param hashSecret the same on all nodes, best known to nobody else: it keeps clients from
- *     choosing strings that collide
- * @param tickMillis how often is looked for what got stuck
- * @param reconcileMillis how often peers are told a digest of everything
+ * @param hashSecret the same on all nodes, and secret, so that clients cannot choose strings that
+ *     collide
+ * @param tickMillis how often stalled work is retried
+ * @param reconcileMillis how often peers get the digests of all sources
  * @param barrierMillisMax how long a barrier waits for peers
- * @param unappliedChangesMax changes sent to a peer and not confirmed, per owner; beyond that it is
- *     told a digest later, and fetches what it lacks, instead of being sent more
+ * @param unappliedChangesMax unconfirmed changes per peer and source; beyond that the peer gets a
+ *     digest later instead, and fetches what it lacks
  * @param pageBytesPerTick bytes written to the shared map per tick
  */
 public record InterestSettings(

@@ -3,14 +3,12 @@ package io.carillon.cluster.interest;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 
-/**
- * A node or a shard that wants strings. At most one node speaks for an owner at a time, under an
- * epoch.
- */
+/** A node or a shard that wants strings. In each epoch, only one node announces a source. */
 public sealed interface InterestSource {
 
     /**
-     * A source that goes with its node: it alone speaks for itself, under the number of its start.
+     * A source that ends with its node. Only that node announces it, with a new epoch for each
+     * start.
      */
     record OfNode(NodeId node) implements InterestSource {
         @Override
@@ -19,9 +17,7 @@ public sealed interface InterestSource {
         }
     }
 
-    /**
-     * A source that stays when leaders change: the shard's leader speaks for it, under its epoch.
-     */
+    /** A source that survives leader changes. The shard's leader announces it, in its own epoch. */
     record OfShard(ShardId shard) implements InterestSource {
         @Override
         public String toString() {

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The owners that this node speaks for, and the peers that listen. On the loop. */
+/** The sources that this node announces, and the peers that receive them. On the loop. */
 final class LocalSources {
     private final InterestContext here;
     private final RemoteSources remoteSources;
@@ -27,13 +27,13 @@ final class LocalSources {
     private final Map<InterestSource, Announcer> announcers = new LinkedHashMap<>();
     private final Set<NodeId> peers = new LinkedHashSet<>();
 
-    /** Peers out of reach that are waited for all the same: they may act on what they know. */
+    /** Unreachable peers for which barriers still wait, because their leases may not have ended. */
     private final Set<NodeId> away = new LinkedHashSet<>();
 
-    /** Peers that haven't been told yet whom this node speaks for, be it nobody. */
+    /** Peers that have not yet been sent this node's list of sources, even if it is empty. */
     private final Set<NodeId> toGreet = new LinkedHashSet<>();
 
-    /** Peers of which this node wants to hear whom they speak for. */
+    /** Peers that have to be asked for their lists of sources. */
     private final Set<NodeId> toAsk = new LinkedHashSet<>();
 
     LocalSources(
@@ -71,7 +71,7 @@ final class LocalSources {
         }
         Epoch heard = remoteSources.epochOf(announcer.source());
         if (heard != null && heard.compareTo(announcer.sourceEpoch().epoch()) > 0) {
-            announcer.supersede(heard); // this comes too late
+            announcer.supersede(heard); // a later epoch is already known
         } else {
             remoteSources.leave(announcer.source());
         }
@@ -107,7 +107,7 @@ final class LocalSources {
         letGo(peer);
     }
 
-    /** Nobody waits for the peer any more once it can't act on what it knows. */
+    /** Stops barriers from waiting for an unreachable peer, once its lease has ended. */
     private void letGo(NodeId peer) {
         if (!away.contains(peer)) {
             return;
@@ -121,12 +121,12 @@ final class LocalSources {
         }
     }
 
-    /** Lets go of peers that have given back what they were promised. */
+    /** Stops barriers from waiting for peers that have returned their leases. */
     void settled() {
         List.copyOf(away).forEach(this::letGo);
     }
 
-    /** True if the peer is in reach and lacks nothing that others did not wait for. */
+    /** See {@link Interest#isLevel}. */
     boolean isLevel(NodeId peer) {
         return peers.contains(peer)
                 && announcers.values().stream()
@@ -134,7 +134,7 @@ final class LocalSources {
                         .allMatch(each -> each.isLevel(peer));
     }
 
-    /** A barrier takes too long; returns for how long those that it waits for may still act. */
+    /** Handles a barrier's timeout. Returns how much longer the lagging peers' leases may last. */
     long overtaken(Barrier barrier) {
         announcers.values().forEach(each -> each.overtaken(barrier));
         return Stream.concat(peers.stream(), away.stream())
@@ -144,13 +144,13 @@ final class LocalSources {
                 .orElse(0);
     }
 
-    /** Has all peers tell everything again. */
+    /** Asks all peers for the digests of their sources again. */
     void askAll() {
         toGreet.addAll(peers);
         toAsk.addAll(peers);
     }
 
-    /** The peer wants to hear everything: what it confirmed before may be forgotten by now. */
+    /** The peer has asked for all digests. It may have lost what it confirmed earlier. */
     void greet(NodeId peer) {
         if (peers.contains(peer)) {
             toGreet.add(peer);
@@ -160,7 +160,7 @@ final class LocalSources {
         }
     }
 
-    /** The peer is to confirm all anew. */
+    /** Requires the peer to confirm all sources again. */
     void doubt(NodeId peer) {
         announcers.values().stream()
                 .filter(Announcer::speaks)
@@ -185,13 +185,13 @@ final class LocalSources {
         }
     }
 
-    /** Sends what the turn has collected, and tells digests where they are due. */
+    /** Sends the changes of this turn, and the digests that are due. */
     void turnEnd() {
         announcers.values().forEach(Announcer::flush);
         peers.forEach(peer -> tell(peer, each -> follower(each, peer).isDue()));
     }
 
-    /** Tells a digest of all, or of what peers have not confirmed for long. */
+    /** Sends each peer the digests of all sources, or only of those for which it is stuck. */
     void tick(boolean all) {
         announcers.values().forEach(Announcer::flush);
         announcers.values().forEach(each -> each.table().trim());

@@ -1,6 +1,6 @@
 package io.carillon.cluster.interest;
 
-/** Thrown for bytes from a peer or the shared map that this package did not write. */
+/** Thrown if bytes from a peer or the shared map cannot be decoded. */
 final class MalformedMessage extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -6,26 +6,28 @@ import java.util.List;
 sealed interface Message {
 
     /**
-     * The sources that the sender announces, all of them or those in doubt; the answer is {@link
+     * The digests of some or all sources that the sender announces. The response is {@link
      * Applied}.
      *
-     * @param answerWanted the sender wants to be told the same, of all that the receiver speaks for
+     * @param answerWanted whether the receiver should also send the digests of all its own sources
      */
     record States(List<State> states, boolean answerWanted) implements Message {}
 
     /** The state of a source, as of a version. */
     record State(SourceEpoch sourceEpoch, long version, Digest digest) {}
 
-    /** Changes of one owner, each of which is a version, from {@code first} on. */
+    /** Changes of one source, with consecutive versions from {@code first} on. */
     record Changes(SourceEpoch sourceEpoch, long first, List<Change> changes) implements Message {}
 
     /** Precedes each {@link Answer}; see {@link Announcer#announceCovering}. */
     record Covering(SourceEpoch sourceEpoch, List<Change.Add> wants) implements Message {}
 
-    /** Up to which versions the sender has applied everything. */
+    /** The versions up to which the sender has applied all changes. */
     record Applied(List<Position> positions) implements Message {}
 
-    /** A version of an owner; 0 in a later source epoch if the one spoken of is over. */
+    /**
+     * A version of a source. Version 0 with a later epoch tells an announcer that it is outdated.
+     */
     record Position(SourceEpoch sourceEpoch, long version) {
         /** Reports a complete copy in this epoch, without releasing any barrier. */
         static final long LOADED = 1;
@@ -34,8 +36,8 @@ sealed interface Message {
     /**
      * Asks whether the sender's copy of a range is right.
      *
-     * @param id of the asker's choice; comes back with the answer
-     * @param digest what the asker has
+     * @param id chosen by the sender, and repeated in the response
+     * @param digest of the sender's copy
      */
     record Ask(SourceEpoch sourceEpoch, long id, Range range, Digest digest) implements Message {}
 
@@ -48,14 +50,14 @@ sealed interface Message {
         long version();
     }
 
-    /** The asker has it all. */
+    /** The requester's copy of the range is right. */
     record Same(SourceEpoch sourceEpoch, long id, long version) implements Answer {}
 
-    /** All that is wanted in the range. */
+    /** All strings in the range. */
     record Page(SourceEpoch sourceEpoch, long id, long version, List<Change.Add> wants)
             implements Answer {}
 
-    /** The digests of the range's parts, whose prefix is longer by so many bits. */
+    /** The digests of the range's parts, whose prefixes are {@code moreBits} longer. */
     record Split(SourceEpoch sourceEpoch, long id, long version, int moreBits, List<Digest> parts)
             implements Answer {}
 }

@@ -81,9 +81,9 @@ final class MessageCodec {
     }
 
     /**
-     * The message of these bytes.
+     * Decodes the remaining bytes of the buffer.
      *
-     * @throws MalformedMessage if they are none
+     * @throws MalformedMessage if they are not a valid message
      */
     static Message decode(ByteBuffer bytes) {
         byte[] copy = new byte[bytes.remaining()];
@@ -140,7 +140,7 @@ final class MessageCodec {
         return message;
     }
 
-    /** The content of a page of the shared map, and its writer. */
+    /** A page of the shared map, with the epoch in which it was written. */
     record SharedPage(SourceEpoch sourceEpoch, List<Change.Add> wants) {}
 
     static byte[] encode(SharedPage page) {
@@ -162,9 +162,9 @@ final class MessageCodec {
     }
 
     /**
-     * The page of these bytes.
+     * Decodes a page, which may be compressed.
      *
-     * @throws MalformedMessage if they are none
+     * @throws MalformedMessage if the bytes are not a valid page
      */
     static SharedPage decodeSharedPage(byte[] bytes) {
         FieldReader in = reader(bytes);

@@ -13,8 +13,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes to the shared map what has changed, after the fact: one write at a time, of bounded size,
- * a page once for all changes since it was written last. What waits is a bit per page. On the loop.
+ * Writes changed pages to the shared map in the background, with one bounded write in flight at a
+ * time. Pending changes cost one bit per page, and a page is written once for all of them. On the
+ * loop.
  */
 final class PageWriter {
     /** Below the largest layout, changes are gathered for this long: each rewrites a whole page. */
@@ -26,13 +27,13 @@ final class PageWriter {
     private final InterestContext here;
     private final LocalSources localSources;
 
-    /** Whose turn it is: none is kept waiting by another that changes all the time. */
+    /** Announcers take turns, so that one with constant changes cannot starve the others. */
     private final ArrayDeque<Announcer> round = new ArrayDeque<>();
 
-    /** Owners that this node speaks for no longer, and whose pages are to go. */
+    /** Sources that this node no longer announces, and whose pages have to be removed. */
     private final LinkedHashSet<InterestSource> left = new LinkedHashSet<>();
 
-    /** The pages of each owner that may be in the map: others need not be removed. */
+    /** The pages of each source that may be in the map. Only these need to be removed. */
     private final Map<InterestSource, BitSet> present = new HashMap<>();
 
     private final Map<InterestSource, PageLayout> layouts = new HashMap<>();
@@ -40,7 +41,7 @@ final class PageWriter {
     private long ticks;
     private boolean writing;
 
-    /** The first write empties what a former start has left in the map. */
+    /** Whether a write has succeeded. The first one removes the pages of an earlier start. */
     private boolean emptied;
 
     PageWriter(InterestContext here, LocalSources localSources) {
@@ -48,7 +49,7 @@ final class PageWriter {
         this.localSources = localSources;
     }
 
-    /** This node does not speak for the owner any more. */
+    /** Removes the pages of a source that this node no longer announces. */
     void leave(InterestSource source) {
         left.add(source);
     }

@@ -28,12 +28,12 @@ record Range(long start, int bits) {
         return bits == 0 || (hash ^ start) >>> (Long.SIZE - bits) == 0;
     }
 
-    /** One of the parts that a prefix longer by so many bits makes, at least one. */
+    /** One of the parts that result from extending the prefix by {@code moreBits}, at least 1. */
     Range part(int index, int moreBits) {
         return new Range(start | (long) index << (Long.SIZE - bits - moreBits), bits + moreBits);
     }
 
-    /** Which of these parts a hash of the range is in. */
+    /** The index of the {@link #part} that contains a hash of this range. */
     int partOf(long hash, int moreBits) {
         return (int) ((hash << bits) >>> (Long.SIZE - moreBits));
     }

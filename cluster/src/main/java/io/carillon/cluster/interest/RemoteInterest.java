@@ -26,13 +26,13 @@ final class RemoteInterest {
     private enum Phase {
         /** All changes up to the version are applied. */
         COMPLETE,
-        /** The shared map is read, since most is missing. */
+        /** The shared map is being read, because most strings are missing. */
         READING,
-        /** Ranges are compared with the announcer. */
+        /** Ranges are being compared with the announcer. */
         REPAIRING,
-        /** Something is missing, and the announcer is out of reach. */
+        /** The copy is incomplete, and the announcer is unreachable. */
         ORPHANED,
-        /** The owner is gone: the listener is told so, by and by. */
+        /** The source has gone, and its strings are being withdrawn from the listener. */
         LEAVING
     }
 
@@ -45,13 +45,13 @@ final class RemoteInterest {
     private @Nullable Epoch epoch;
     private @Nullable NodeId announcingNode;
 
-    /** As of which version the table is, where {@link #placed}. */
+    /** The version of the copy; valid only while {@link #placed} is set. */
     private long version;
 
-    /** Changes can be applied: they continue what is in the table. */
+    /** Whether the copy's version is known, so that further changes can be applied. */
     private boolean placed;
 
-    /** The latest epoch in which all was known at some time. */
+    /** The latest epoch in which the copy has been complete. */
     private @Nullable Epoch completeIn;
 
     private @Nullable Repair repair;
@@ -95,7 +95,7 @@ final class RemoteInterest {
         return peer.equals(announcingNode);
     }
 
-    /** The announcer has told its version and digest. */
+    /** Handles the announcer's version and digest. */
     void told(NodeId from, State state) {
         if (isOver(from, state.sourceEpoch().epoch())) {
             return;
@@ -120,7 +120,7 @@ final class RemoteInterest {
         }
     }
 
-    /** The announcer has sent changes. */
+    /** Applies the announcer's changes, or starts a repair if there is a gap. */
     void changed(NodeId from, Changes changes) {
         if (isOver(from, changes.sourceEpoch().epoch())) {
             return;
@@ -132,7 +132,7 @@ final class RemoteInterest {
             return;
         }
         if (!placed) {
-            return; // what the repair learns first is newer
+            return; // the repair's first response will be newer than these changes
         }
         long last = changes.first() + changes.changes().size() - 1;
         if (changes.first() > version + 1) {
@@ -147,7 +147,7 @@ final class RemoteInterest {
         acknowledge();
     }
 
-    /** The announcer has answered a question of the repair. */
+    /** Handles the announcer's response to a request of the repair. */
     void answered(NodeId from, Answer answer) {
         if (repair == null || merges > 0 || !continues(from, answer.sourceEpoch().epoch())) {
             return;
@@ -160,27 +160,27 @@ final class RemoteInterest {
             placed = true;
         }
         if (answer.version() > version) {
-            repair(); // changes were lost on the way
+            repair(); // changes were lost
         } else if (answer.version() < version) {
-            repair.askAgain(answer.id()); // overtaken by changes
+            repair.askAgain(answer.id()); // newer changes have been applied since
         } else {
             repair.answered(answer);
         }
     }
 
-    /** The stream to the peer is gone. */
+    /** The stream to the peer has ended. */
     void peerDown(NodeId peer) {
         if (isSpokenForBy(peer) && phase != Phase.COMPLETE && phase != Phase.LEAVING) {
             rest(Phase.ORPHANED);
         }
     }
 
-    /** What is known may be old; it stays until the announcer has said more. */
+    /** Marks the copy as possibly stale. It stays in use until the announcer sends a digest. */
     void outdate() {
         outdated = true;
     }
 
-    /** Looks after what got stuck, and after memory that isn't needed. */
+    /** Restarts a stalled read or repair, and releases unused memory. */
     void tick() {
         if (phase == Phase.COMPLETE) {
             held.trim();
@@ -215,7 +215,10 @@ final class RemoteInterest {
         }
     }
 
-    /** A later announcer is being compared with: until then, rather too much than too little. */
+    /**
+     * Adds this node's former strings to a copy that is still being compared with a later
+     * announcer. Until that finishes, a surplus route is better than a missing one.
+     */
     private void merge(WantTable strings, Runnable then) {
         merges++;
         held.reserve(strings.size());
@@ -265,7 +268,7 @@ final class RemoteInterest {
         return phase == Phase.LEAVING && withdrawal == withdrawals;
     }
 
-    /** All ranges were compared. */
+    /** The copy now equals the announcer's. */
     void completed() {
         rest(Phase.COMPLETE);
         placed = true;
@@ -279,7 +282,7 @@ final class RemoteInterest {
         acknowledge();
     }
 
-    /** Compares with the announcer, from the beginning. */
+    /** Starts comparing the copy with the announcer's, from the beginning. */
     void repair() {
         rest(Phase.REPAIRING);
         here.counters().repairs++;
@@ -294,7 +297,7 @@ final class RemoteInterest {
         bulkRead.start();
     }
 
-    /** Leaves whatever was under way. */
+    /** Enters a phase, and cancels any read or repair in progress. */
     private void rest(Phase next) {
         phase = next;
         outdated = false;

@@ -13,13 +13,15 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The owners that other nodes speak for. On the loop. */
+/** This node's copies of the sources that other nodes announce. On the loop. */
 final class RemoteSources {
     private final InterestContext here;
     private final Acknowledgements acknowledgements;
     private final Map<InterestSource, RemoteInterest> known = new LinkedHashMap<>();
 
-    /** Peers that are up, and of these the ones that have not said yet whom they speak for. */
+    /**
+     * The peers that are up. Those that have not yet listed their sources are also {@link #silent}.
+     */
     private final Set<NodeId> peers = new LinkedHashSet<>();
 
     private final Set<NodeId> silent = new LinkedHashSet<>();
@@ -39,7 +41,7 @@ final class RemoteSources {
         return known.values();
     }
 
-    /** True if all is known that peers within reach speak for. */
+    /** See {@link Interest#isCaughtUp}. */
     boolean isCaughtUp() {
         return silent.isEmpty()
                 && outdated.isEmpty()
@@ -73,13 +75,13 @@ final class RemoteSources {
         return !silent.contains(peer);
     }
 
-    /** What is known has to be heard again. */
+    /** Marks all copies as possibly stale, until their announcers send digests again. */
     void outdate() {
         outdated.addAll(peers);
         known.values().forEach(RemoteInterest::outdate);
     }
 
-    /** The peer has said whom it speaks for. */
+    /** The peer has listed its sources. */
     void greeted(NodeId peer) {
         outdated.remove(peer);
         silent.remove(peer);
@@ -112,12 +114,12 @@ final class RemoteSources {
         }
     }
 
-    /** Somebody speaks for an owner whose source epoch is over. */
+    /** Notifies an outdated announcer of its source's later epoch. */
     void refer(NodeId from, SourceEpoch later) {
         acknowledgements.refer(from, later);
     }
 
-    /** The latest epoch in which somebody was heard to speak for the owner; null if nobody was. */
+    /** The latest epoch in which another node has announced the source, or null. */
     @Nullable Epoch epochOf(InterestSource source) {
         RemoteInterest heard = known.get(source);
         return heard == null ? null : heard.epoch();
@@ -127,7 +129,7 @@ final class RemoteSources {
         remote(sourceEpoch.source()).inherit(sourceEpoch, version, strings, then);
     }
 
-    /** Nothing happens if a peer within reach speaks for the owner: it is not gone. */
+    /** Does nothing if a reachable peer announces the source. */
     void forget(InterestSource source) {
         RemoteInterest gone = known.get(source);
         if (gone != null && peers.stream().noneMatch(gone::isSpokenForBy)) {

@@ -11,8 +11,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Compares an owner's strings with its announcer, range by range: asks for all, then for those
- * parts that differ, a bounded number at a time and the finest first. On the loop.
+ * Compares the copy of a source with its announcer's. It asks about the whole range, and then about
+ * the parts that differ, smallest first and a limited number at a time. On the loop.
  */
 final class Repair {
     private static final int ASKED_MAX = 16;
@@ -28,7 +28,7 @@ final class Repair {
     private final NodeId announcingNode;
     private final InterestContext here;
 
-    /** Ranges that differ; those of one split, at most 1,024, for each level under way. */
+    /** Ranges that differ: at most 1,024 for each level of splitting in progress. */
     private final ArrayDeque<Part> toAsk = new ArrayDeque<>();
 
     private final Map<Long, Part> asked = new HashMap<>();
@@ -54,7 +54,7 @@ final class Repair {
         return asked.containsKey(id);
     }
 
-    /** The answer came for what was before changes that are applied by now. */
+    /** Repeats a request whose response is older than the changes that have been applied since. */
     void askAgain(long id) {
         Part part = asked.remove(id);
         if (part != null) {
@@ -63,7 +63,7 @@ final class Repair {
         ask();
     }
 
-    /** An expected answer, as of the version that is known. */
+    /** Handles an expected response that has the same version as the copy. */
     void answered(Answer answer) {
         Part part = asked.remove(answer.id());
         if (part == null) {
@@ -89,7 +89,7 @@ final class Repair {
     boolean isStuck(int timeoutTicks) {
         idleTicks++;
         if (asked.isEmpty()) {
-            ask(); // there was no room before
+            ask(); // the stream was full at the last attempt
         }
         return idleTicks > timeoutTicks;
     }
@@ -116,7 +116,7 @@ final class Repair {
     private void ask() {
         while (asked.size() < ASKED_MAX && !toAsk.isEmpty() && stringsAsked() < STRINGS_ASKED_MAX) {
             Range range = toAsk.peek().range();
-            long id = here.counters().rangesAsked + 1; // unlike any other on this node
+            long id = here.counters().rangesAsked + 1; // unique on this node
             Ask ask = new Ask(sourceEpoch, id, range, remote.held().digest(range));
             if (!here.send(announcingNode, ask)) {
                 return;

@@ -6,10 +6,10 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The map that all nodes share. Each node has a part of it, empty when the node starts, in which it
- * alone writes: what the owners that it speaks for want, in pages by hash. It may lag, and lose or
- * bring back pages: who reads it compares with the announcer afterwards. Called on the loop; never
- * blocks; stages may complete on any thread.
+ * A map that all nodes share. Each node alone writes its own part, which is empty when it starts,
+ * and which has the strings of its sources in pages by hash. The map may lag, lose pages or bring
+ * old ones back, so a reader compares the result with the announcer afterwards. Called on the loop;
+ * never blocks; stages may complete on any thread.
  */
 public interface SharedPages {
     /** The most pages that a source has. */
@@ -17,7 +17,7 @@ public interface SharedPages {
 
     /** The key of a page in a node's part. */
     record PageKey(InterestSource source, int number) {
-        /** What a key counts for where writes are bounded in bytes. */
+        /** The size that a key counts as in the byte limit of a write. */
         static final int BYTES = 64;
 
         /** The key as text, the same on all nodes. */
@@ -30,9 +30,9 @@ public interface SharedPages {
     }
 
     /**
-     * A page to be written.
+     * A page to write.
      *
-     * @param content null if there is nothing on it: its key is to go
+     * @param content null to remove the page
      */
     record Page(PageKey key, byte @Nullable [] content) {}
 
@@ -52,7 +52,7 @@ public interface SharedPages {
         return true;
     }
 
-    /** Writes these pages of this node's part; there is one call under way at a time. */
+    /** Writes pages of this node's part. Only one call is in flight at a time. */
     CompletionStage<Void> write(List<Page> pages);
 
     /** Reads a page of another node's part; null if there is none. */

@@ -2,7 +2,7 @@ package io.carillon.cluster.interest;
 
 import io.carillon.cluster.Epoch;
 
-/** An owner under an epoch: within it one node speaks for the owner and counts versions. */
+/** A source in one epoch, in which one node announces it and numbers its versions. */
 record SourceEpoch(InterestSource source, Epoch epoch) {
     @Override
     public String toString() {

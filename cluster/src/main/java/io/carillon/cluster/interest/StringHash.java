@@ -7,8 +7,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * SipHash-1-3 of a string's UTF-16 units under a key. Keyed since clients choose the strings, and a
- * table that is ordered by hash would be slow if they could choose the hashes, too. Immutable.
+ * Keyed SipHash-1-3 of a string's UTF-16 units. Clients choose the strings, and could slow down a
+ * table in hash order if they could also choose the hashes. Immutable.
  */
 final class StringHash {
     private static final int ROUNDS_AT_END = 3;
@@ -59,7 +59,7 @@ final class StringHash {
         return v0 ^ v1 ^ v2 ^ v3;
     }
 
-    /** Four characters; the last block has those that are left, and the length. */
+    /** Four characters. The last block has the remaining characters and the length. */
     private static long block(String string, int index) {
         int from = index * 4;
         int length = string.length();

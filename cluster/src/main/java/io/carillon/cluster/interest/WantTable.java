@@ -6,25 +6,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The strings that one source wants, in the order of their hashes: an open table in which the
- * hash's place among all hashes is its place in the table. So the strings of a {@link Range} lie
- * side by side, and the digest of any range is one walk over neighbours, without a tree kept for
- * it.
+ * The strings that one source wants, in an open-addressing table whose slots are in hash order. The
+ * strings of a {@link Range} are therefore adjacent, and its digest takes one scan and no hash
+ * tree.
  *
- * <p>A string takes its hash and a reference, 12 bytes, and a table is filled by a half to three
- * quarters: 16 to 24 bytes. The strings themselves are the caller's. One thread.
+ * <p>An entry is a hash and a reference, 12 bytes. At a load of a half to three quarters that makes
+ * 16 to 24 bytes per string, without the string itself. Not thread-safe.
  */
 final class WantTable {
     private static final int CAPACITY_MIN = 16;
     private static final int STRINGS_MAX = 1 << 29;
 
-    /** Places behind the last home, so that nothing has to wrap around; more when they are full. */
+    /** Spare slots after the last home slot, so that probing never wraps around. They can grow. */
     private static final int TAIL = 48;
 
     private int capacity;
     private long[] hashes;
 
-    /** A {@code String} where there are no attributes, a {@code Change.Add} where there are. */
+    /** A {@code String} if it has no attributes, and otherwise a {@code Change.Add}. */
     private @Nullable Object[] slots;
 
     private int size;
@@ -45,7 +44,7 @@ final class WantTable {
         return size == 0;
     }
 
-    /** Heap that the table takes, without the strings and attributes; in bytes, roughly. */
+    /** The approximate heap size of the table, without its strings and attributes. */
     long bytes() {
         return 12L * slots.length;
     }
@@ -59,7 +58,8 @@ final class WantTable {
     }
 
     /**
-     * False if the string was there with the same attributes; a new instance doesn't replace it.
+     * Returns false if the string was present with the same attributes. An existing entry keeps its
+     * {@code String} instance.
      */
     boolean put(long hash, String string, Attributes attributes) {
         int at = find(hash, string);
@@ -80,7 +80,7 @@ final class WantTable {
         return true;
     }
 
-    /** False if the string wasn't there. */
+    /** Returns false if the string was absent. */
     boolean remove(long hash, String string) {
         int hole = find(hash, string);
         if (hole < 0) {
@@ -99,8 +99,8 @@ final class WantTable {
     }
 
     /**
-     * Makes room for so many strings in all. Necessary before many come in the order of their
-     * hashes: a table that grows meanwhile has them crowd in its first part.
+     * Sizes the table for this many strings in total. Call it before adding many strings in hash
+     * order, or they would crowd the beginning of a table that is still growing.
      */
     void reserve(long strings) {
         if (strings > STRINGS_MAX) {
@@ -112,8 +112,8 @@ final class WantTable {
     }
 
     /**
-     * Gives back room that has become far too large. Not done as strings go, since they may go in
-     * the order of their hashes, too.
+     * Shrinks a table that has become far too large. {@link #remove} does not, because strings may
+     * be removed in hash order, and the rest would then be crowded.
      */
     void trim() {
         if (capacity > CAPACITY_MIN && size < capacity / 4) {
@@ -121,12 +121,13 @@ final class WantTable {
         }
     }
 
-    /** The digest of a range, by a walk over it. */
     Digest digest(Range range) {
         return range.bits() == 0 ? digest() : digests(range, 0)[0];
     }
 
-    /** The digests of the parts that a range has with a prefix longer by so many bits. */
+    /**
+     * The digests of the parts that result from extending the range's prefix by {@code moreBits}.
+     */
     Digest[] digests(Range range, int moreBits) {
         int parts = 1 << moreBits;
         long[] counts = new long[parts];
@@ -144,7 +145,7 @@ final class WantTable {
         return digests;
     }
 
-    /** What is wanted in a range, in no order. */
+    /** The entries of a range, in no particular order. */
     List<Change.Add> wants(Range range) {
         List<Change.Add> wants = new ArrayList<>();
         for (int i = first(range); i >= 0; i = next(range, i)) {
@@ -153,7 +154,7 @@ final class WantTable {
         return wants;
     }
 
-    /** The place of a string of the range, or -1. */
+    /** The first slot with a string of the range, or -1. */
     private int first(Range range) {
         return seek(range, home(range.start()));
     }
@@ -167,7 +168,7 @@ final class WantTable {
         for (int i = from; i < slots.length; i++) {
             if (slots[i] == null) {
                 if (i >= lastHome) {
-                    return -1; // whoever lives further down was not pushed past a free place
+                    return -1; // probing never skips a free slot, so no later entry is in the range
                 }
             } else if (range.contains(hashes[i])) {
                 return i;
@@ -199,7 +200,10 @@ final class WantTable {
         count(at, 1);
     }
 
-    /** Moves all to a table of another size: a walk along both, since both are in hash order. */
+    /**
+     * Moves all entries to a table of another size. Both are in hash order, so access is
+     * sequential.
+     */
     private void rebuild(int newCapacity) {
         long[] oldHashes = hashes;
         @Nullable Object[] oldSlots = slots;
@@ -217,12 +221,12 @@ final class WantTable {
         }
     }
 
-    /** Strings that fit before the table grows. */
+    /** How many strings fit before the table grows. */
     private int room() {
         return capacity / 4 * 3;
     }
 
-    /** Grows with the hash, unsigned. */
+    /** The first slot to probe. It increases with the unsigned hash. */
     private int home(long hash) {
         return (int) Math.unsignedMultiplyHigh(hash, capacity);
     }

@@ -1,14 +1,14 @@
 /**
- * What owners want: "owner O wants string S" is announced by who speaks for O, applied by every
- * other node, and reconciled. Knows no wildcard.
+ * Tells every node which strings (topic filters) each source wants. One node announces a source;
+ * all others apply its changes, and reconcile their copies. The strings are opaque here.
  *
  * <p>Read {@link io.carillon.cluster.interest.Interest} first, then {@link
- * io.carillon.cluster.interest.Announcer} (the side that speaks) and {@code RemoteInterest} (the
- * side that listens).
+ * io.carillon.cluster.interest.Announcer} (the sending side) and {@code RemoteInterest} (the
+ * receiving side).
  *
- * <p>Both sides keep a {@code WantTable} in the order of the strings' hashes. So the strings of a
- * range of hashes are neighbours, the digest of any range is a walk, and a {@code Repair} finds ten
- * strings among a million in three questions and answers without any tree being kept for it.
+ * <p>Both sides keep a {@code WantTable} in hash order, so the digest of any range of hashes takes
+ * one scan. With those digests a {@code Repair} finds ten differences among a million strings in
+ * three round trips, without a hash tree.
  */
 @NullMarked
 package io.carillon.cluster.interest;

@@ -18,16 +18,16 @@ final class CountedNodes {
 
     private record Choice(View inReach, boolean isHeld, View chosen) {}
 
-    /** What each said last. */
+    /** The view digest in each node's last heartbeat. */
     private final Map<NodeId, Report> words = new HashMap<>();
 
-    /** The starts that were counted on before. */
+    /** The incarnations that have been in this node's view before. */
     private final Map<NodeId, Incarnation> known = new HashMap<>();
 
     /** Cached, since every heartbeat asks for it; null once an input has changed. */
     private @Nullable Choice cached;
 
-    /** Another node has said its view, or 0 if it counts on nobody. */
+    /** Records the view digest in a node's heartbeat; 0 means that it has no view. */
     void said(NodeId by, Incarnation start, long word) {
         Report report = new Report(start, word);
         Report before = words.put(by, report);
@@ -46,9 +46,9 @@ final class CountedNodes {
     }
 
     /**
-     * The view to take.
+     * Returns this node's view.
      *
-     * @param inReach all on whom this node could count
+     * @param inReach all nodes that could be in it
      * @param isHeld whether this node has a lease that it could lose
      */
     View choose(View inReach, boolean isHeld) {
@@ -86,7 +86,7 @@ final class CountedNodes {
         return before;
     }
 
-    /** Whether all that the view has and the other has not have said that view. */
+    /** Whether each node that {@code view} adds to {@code than} has reported that same view. */
     private boolean isSaidByOthers(View view, View than) {
         return view.nodes().entrySet().stream()
                 .filter(each -> !than.has(each.getKey(), each.getValue()))

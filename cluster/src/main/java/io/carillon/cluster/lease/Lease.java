@@ -20,14 +20,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells whether this node may act on what it knows: no other one has given it up since. With each
- * heartbeat a node says whom it counts on. Each of these agrees if it counts on the same nodes, and
- * if the asking one has applied all that it has said; it stands by that for a term, and passes the
- * asking one by only after that. A node holds the lease while all that it counts on have agreed
- * within a term, counted from when it asked, and are a majority.
+ * Decides whether this node may act on its routes and sessions, which it may only while no other
+ * node has gone on without it.
  *
- * <p>One that has ended is taken up again only by {@link #resume}. A process that stood still finds
- * it ended by the clock. On the loop where not said otherwise.
+ * <p>Each heartbeat carries the sender's view: the nodes that it counts on. A peer agrees if it has
+ * the same view, and the sender has applied all of the peer's routes. The peer then promises not to
+ * go on without the sender for one term. A node holds the lease while its view is a majority, and
+ * every node in it has agreed to a heartbeat that was sent less than a term ago.
+ *
+ * <p>Only {@link #resume} regains a lease that has ended. A process that was paused learns from the
+ * clock that its lease has ended. On the loop, unless noted otherwise.
  */
 public final class Lease implements HeartbeatPayload, Executor {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.lease");
@@ -71,7 +73,7 @@ public final class Lease implements HeartbeatPayload, Executor {
     /** The nodes that have left the view since this one last agreed to a peer's. */
     private final Set<NodeId> dropped = new HashSet<>();
 
-    /** What others agreed to of what was said until then does not count. */
+    /** Agreements to heartbeats that were sent up to this time do not count. */
     private long doubtedMillis = ENDED;
 
     private boolean given;
@@ -81,14 +83,14 @@ public final class Lease implements HeartbeatPayload, Executor {
 
     private volatile int lapses;
 
-    /** Compared by any thread with the clock. */
+    /** When the lease ends. Any thread reads it. */
     private volatile long deadlineMillis = ENDED;
 
     /**
-     * One that is not held yet.
+     * Creates a lease that is not held yet.
      *
-     * @param monotonicMillis a clock that only goes forward, and goes on while the process stands
-     *     still; any thread
+     * @param monotonicMillis a clock that never goes back, and keeps running while the process is
+     *     paused; any thread
      */
     public Lease(
             NodeId self,
@@ -109,7 +111,7 @@ public final class Lease implements HeartbeatPayload, Executor {
         tick();
     }
 
-    /** True while this node may act on what it knows. Any thread. */
+    /** True while this node may act on its routes and sessions. */
     @AnyThread
     public boolean isHeld() {
         return nowMillis() < deadlineMillis;
@@ -135,8 +137,8 @@ public final class Lease implements HeartbeatPayload, Executor {
     }
 
     /**
-     * True if this node counts on a majority. One that was cut off and is in reach again does not
-     * before the others have taken it back.
+     * True if this node's view is a majority. After a partition, that is only so once the other
+     * nodes have readmitted it.
      */
     public boolean countsOnMajority() {
         loop.assertInside();
@@ -145,8 +147,8 @@ public final class Lease implements HeartbeatPayload, Executor {
     }
 
     /**
-     * Runs a task that answers a subscriber, as soon as this node may: while it holds the lease,
-     * and all that it counts on now have agreed within {@link LeaseTerms#answerMillis}.
+     * Runs a task that responds to a subscriber. It waits until this node holds the lease, and its
+     * whole view has agreed within {@link LeaseTerms#answerMillis}.
      */
     @Override
     public void execute(Runnable task) {
@@ -182,7 +184,7 @@ public final class Lease implements HeartbeatPayload, Executor {
         settle();
     }
 
-    /** Those of the view that have not agreed within the term, for people. */
+    /** The names of the nodes in the view that have not agreed within the term, for messages. */
     public String missing() {
         loop.assertInside();
         long now = nowMillis();
@@ -195,10 +197,10 @@ public final class Lease implements HeartbeatPayload, Executor {
     }
 
     /**
-     * All that others have said is known again: the lease is held if they have agreed.
+     * Regains the lease if the view has agreed. Call it once this node has reloaded its peers'
+     * state.
      *
-     * @param before run before anything else if it is, and ahead of all subscribers that wait for
-     *     their answers
+     * @param before runs first if the lease is regained, ahead of the tasks that wait for it
      */
     public void resume(Runnable before) {
         loop.assertInside();
@@ -211,7 +213,10 @@ public final class Lease implements HeartbeatPayload, Executor {
         }
     }
 
-    /** Others may have given this node up, whatever its clock says: the lease ends. */
+    /**
+     * Ends the lease regardless of the clock, because other nodes may have gone on without this
+     * one.
+     */
     public void doubt() {
         loop.assertInside();
         doubtedMillis = nowMillis();
@@ -221,7 +226,9 @@ public final class Lease implements HeartbeatPayload, Executor {
         }
     }
 
-    /** Gives it back for good; others need not wait for this node once they hear of it. */
+    /**
+     * Returns the lease permanently. Other nodes stop waiting for this one once they are notified.
+     */
     public void give() {
         loop.assertInside();
         given = true;
@@ -230,15 +237,13 @@ public final class Lease implements HeartbeatPayload, Executor {
         standing.changed();
     }
 
-    /** The node has given its lease back. */
+    /** Another node has returned its lease, which ends this node's promises to it. */
     public void givenBack(NodeId by) {
         loop.assertInside();
         promises.ended(by);
     }
 
-    /**
-     * How long this node still stands by what it has promised to the other one; 0 if it doesn't.
-     */
+    /** How much longer this node's promise to another node lasts; 0 if there is none. */
     public long owedMillis(NodeId to) {
         loop.assertInside();
         return Math.max(0, promises.untilMillis(to) - nowMillis());
@@ -309,7 +314,7 @@ public final class Lease implements HeartbeatPayload, Executor {
         return isHeld() && view.names().contains(node) && untilMillis(0) > endMillis(millis, 0);
     }
 
-    /** Whom this node counts on may have changed. */
+    /** Recomputes the view. Call it whenever the reachable nodes may have changed. */
     public void look() {
         loop.assertInside();
         View inReach = standing.view();
@@ -422,7 +427,10 @@ public final class Lease implements HeartbeatPayload, Executor {
         loop.schedule(TICK_MILLIS, this::tick);
     }
 
-    /** Ends it if it is over, and only then puts its end off. */
+    /**
+     * Ends the lease if its deadline has passed. Otherwise extends it, and runs the tasks that are
+     * due.
+     */
     private void settle() {
         long now = nowMillis();
         promises.pass(now);
@@ -462,7 +470,10 @@ public final class Lease implements HeartbeatPayload, Executor {
         standing.lapsed();
     }
 
-    /** Until when all stand by the view, for so long after they were asked; past if they don't. */
+    /**
+     * When a term of this length ends, counted from the oldest heartbeat that the view has agreed
+     * to. It is in the past if the view is no majority, or a node has not agreed.
+     */
     private long untilMillis(long termMillis) {
         int peers = view.names().size() - (view.names().contains(self) ? 1 : 0);
         return view.isMajority() && agreed.size() == peers

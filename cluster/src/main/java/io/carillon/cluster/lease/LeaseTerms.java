@@ -5,10 +5,9 @@ import io.carillon.cluster.FailureTimeout;
 /**
  * The durations for which nodes rely on each other.
  *
- * @param millis how long a node stands by what it has agreed to, by its own clock
- * @param answerMillis for how much of that the other one may answer subscribers
- * @param marginMillis how much earlier the other one ceases to rely on it: what two clocks may
- *     differ by within that time
+ * @param millis how long a node keeps its promise, by its own clock
+ * @param answerMillis for how much of that time the lease holder may respond to subscribers
+ * @param marginMillis how much earlier the holder stops relying on it, to allow for clock drift
  */
 public record LeaseTerms(long millis, long answerMillis, long marginMillis) {
     /** What a failure timeout leaves for resuming sessions after the lease has expired. */

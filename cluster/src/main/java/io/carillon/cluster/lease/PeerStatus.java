@@ -3,27 +3,27 @@ package io.carillon.cluster.lease;
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 
-/** The state of a node's peers, as the {@link Lease} asks for it. On its loop. */
+/** What the {@link Lease} needs to know about a node's peers. Called on its loop. */
 public interface PeerStatus {
-    /** Whom this node counts on now. */
+    /** The nodes that are reachable now, and so could be in the lease's view. */
     View view();
 
     /**
-     * Whether the node has applied all that this one has said, up to when it came into reach, and
-     * is waited for since.
+     * Whether the node has applied all of this node's routes, except for changes that barriers
+     * still wait for.
      */
     boolean isLevel(NodeId node);
 
     /** Whether this node has applied all that the reachable nodes have announced. */
     boolean isCaughtUp();
 
-    /** The lease has ended: what this node knows may be old. */
+    /** The lease has ended, so this node's routes and sessions may be stale. */
     void lapsed();
 
     /** This node has agreed that a quorum goes on without the other. */
     default void excluded(NodeId node) {}
 
-    /** What is asked of this node is asked anew: whom it counts on has changed. */
+    /** This node's view has changed, so its heartbeats should be sent again now. */
     void changed();
 
     /**

@@ -7,14 +7,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The views that this node has agreed to, by peer and with their ends: who it was promised to may
- * rely on it for as long. Bounded by the pairs of a node and a view that come up within one term.
- * Times in milliseconds of one clock; for one thread.
+ * The views that this node has agreed to, by peer. The peer may rely on each until its term ends.
+ * There is one entry per pair of peer and view that occurs within a term. Times are in milliseconds
+ * of one clock. Not thread-safe.
  */
 final class Promises {
     private record Promise(NodeId to, Incarnation start, View view, LeaseTerms terms) {}
 
-    /** When each was given last. */
+    /** When each promise was last renewed. */
     private final Map<Promise, Long> given = new LinkedHashMap<>();
 
     // Both spare each heartbeat a scan of all promises.
@@ -29,7 +29,7 @@ final class Promises {
         hasAllHolders = view.equals(hasAllHolders) && view.has(to, start) ? view : null;
     }
 
-    /** Until when a promise to the node stands, by whichever start; 0 if there is none. */
+    /** When the last promise to any incarnation of the node ends; 0 if there is none. */
     long untilMillis(NodeId to) {
         long last = 0;
         for (Map.Entry<Promise, Long> each : given.entrySet()) {
@@ -41,8 +41,8 @@ final class Promises {
     }
 
     /**
-     * True if the node can't be promised anything yet: somebody else, who is not of the view now,
-     * relies on a view without that node, or might still answer subscribers without it.
+     * True if the node cannot get a promise yet. That is so while a node that has left the view
+     * still relies on a view without it, or may still respond to subscribers without it.
      */
     boolean exclude(NodeId node, Incarnation start, View now, long nowMillis) {
         if (now.equals(hasAllHolders)) {
@@ -76,12 +76,12 @@ final class Promises {
                         });
     }
 
-    /** The node does not rely on anything any more. */
+    /** The node has returned its lease. */
     void ended(NodeId node) {
         given.keySet().removeIf(each -> each.to().equals(node));
     }
 
-    /** Forgets what stands no longer. */
+    /** Removes the promises that have expired. */
     void pass(long nowMillis) {
         if (nowMillis >= firstEndMillis) {
             given.entrySet().removeIf(each -> endMillis(each) <= nowMillis);

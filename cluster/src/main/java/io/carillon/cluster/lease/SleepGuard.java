@@ -5,14 +5,14 @@ import java.time.InstantSource;
 import java.util.function.LongSupplier;
 
 /**
- * Ends the lease when this machine has slept: the clock that the lease goes by may have stood still
- * meanwhile, and only the time of day tells. A clock that is set forward has the same effect: the
- * lease is taken up anew, within a second if all is well. On the loop.
+ * Ends the lease after this machine has been suspended. The monotonic clock may have stopped
+ * meanwhile, so only the time of day shows it. Setting the clock forward has the same effect, and
+ * the lease is then normally regained within a second. On the loop.
  */
 public final class SleepGuard {
     private static final long TICK_MILLIS = 250;
 
-    /** What two readings of two clocks may differ by, on a busy machine too. */
+    /** How far the two clocks may appear to move apart between ticks, even on a busy machine. */
     private static final long AHEAD_MILLIS_MAX = 500;
 
     private final Loop loop;
@@ -31,9 +31,9 @@ public final class SleepGuard {
     }
 
     /**
-     * Begins to watch.
+     * Starts watching.
      *
-     * @param monotonicMillis the clock that may stand still
+     * @param monotonicMillis the clock that may stop during a suspension
      */
     public static void watch(
             Loop loop, InstantSource timeOfDay, LongSupplier monotonicMillis, Lease lease) {

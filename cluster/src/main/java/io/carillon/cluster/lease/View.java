@@ -50,12 +50,12 @@ public final class View {
         return Long.hashCode(word);
     }
 
-    /** More than half of the cluster: two such views have a node in common. */
+    /** Whether it has more than half of the cluster, so that two such views share a node. */
     boolean isMajority() {
         return 2 * nodes.size() > size;
     }
 
-    /** Nobody is missing. */
+    /** Whether it has every node of the cluster. */
     boolean isWhole() {
         return nodes.size() >= size;
     }
@@ -68,7 +68,7 @@ public final class View {
         return nodes.keySet();
     }
 
-    /** What stands for the nodes of the view towards others; never 0. */
+    /** A digest of the view's incarnations, which heartbeats carry; never 0. */
     long word() {
         return word;
     }

@@ -5,11 +5,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Since when nodes of the view have said another view than this node has. Times in milliseconds of
- * one clock; for one thread.
+ * Tracks since when nodes in the view have reported a different view than this node's. Times are in
+ * milliseconds of one clock. Not thread-safe.
  */
 final class ViewConflicts {
-    /** What each said last, also of nodes that are not of the view. */
+    /** The view digest in each node's last heartbeat, also for nodes outside the view. */
     private final Map<NodeId, Long> words = new HashMap<>();
 
     private final Map<NodeId, Long> since = new HashMap<>();
@@ -17,7 +17,7 @@ final class ViewConflicts {
     /** When each node of the view last sent a heartbeat, or entered the view. */
     private final Map<NodeId, Long> heard = new HashMap<>();
 
-    /** Another node has said its view. */
+    /** Records the view digest in a node's heartbeat. */
     void said(NodeId by, long word, View view, long nowMillis) {
         words.put(by, word);
         if (view.names().contains(by)) {
@@ -26,7 +26,7 @@ final class ViewConflicts {
         }
     }
 
-    /** This node has another view from now on. */
+    /** This node's view has changed. */
     void changed(View view, NodeId self, long nowMillis) {
         since.keySet().retainAll(view.names());
         heard.keySet().retainAll(view.names());
@@ -38,7 +38,7 @@ final class ViewConflicts {
         }
     }
 
-    /** True if somebody has said another view for that time. */
+    /** True if any node has reported a different view for at least that long. */
     boolean lasts(long millis, long nowMillis) {
         return since.values().stream().anyMatch(from -> nowMillis - from >= millis);
     }

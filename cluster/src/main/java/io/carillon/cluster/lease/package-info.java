@@ -1,10 +1,10 @@
 /**
- * When a node may act on what it knows of the others.
+ * Decides when a node may act on what it knows about the other nodes.
  *
- * <p>Read {@link io.carillon.cluster.lease.Lease} first: a node holds it while every node of its
- * {@link io.carillon.cluster.lease.View} has agreed, a moment ago, to that view. {@link
- * io.carillon.cluster.lease.Promises} is the other side: what this node has agreed to, and for how
- * long it stands by it.
+ * <p>Read {@link io.carillon.cluster.lease.Lease} first: a node holds it while every node in its
+ * {@link io.carillon.cluster.lease.View} has recently agreed to that view. {@link
+ * io.carillon.cluster.lease.Promises} is the other side: what this node has agreed to, and until
+ * when.
  */
 @NullMarked
 package io.carillon.cluster.lease;

@@ -43,7 +43,7 @@ public final class PeerLink {
         return sender.peer();
     }
 
-    /** Whether messages reach the peer. */
+    /** Whether the link is connected, so that messages reach the peer. */
     public boolean isUp() {
         return outbox.isUp();
     }
@@ -53,15 +53,15 @@ public final class PeerLink {
         return sender.roundTripMillis();
     }
 
-    /** Whether the next message will be taken, whatever its size and class. */
+    /** Whether the next message will be accepted, whatever its size and class. */
     public boolean hasRoom() {
         return outbox.hasRoom();
     }
 
     /**
-     * Offers a message; false if it is not taken. A lossy one is dropped then, and counted. A
-     * {@link Delivery#KEPT} one is refused above {@code LinkSettings.keptBytesMax}, or when the
-     * peer was given up; it is taken while the peer is down.
+     * Queues a message, and returns false if it is not accepted. A lossy message is then dropped
+     * and counted. A reliable ({@link Delivery#KEPT}) message is accepted even while the peer is
+     * down, but not above {@code LinkSettings.keptBytesMax} or after the link was abandoned.
      *
      * @throws IllegalArgumentException if the body is longer than {@code LinkSettings.bodyBytesMax}
      */
@@ -91,14 +91,14 @@ public final class PeerLink {
     }
 
     /**
-     * True while so many kept messages wait for the peer that whoever makes them should pause.
-     * Refusals come much later.
+     * True while so many reliable messages are unacknowledged that their producers should pause.
+     * Messages are only rejected at a much higher limit.
      */
     public boolean congested() {
         return outbox.congested();
     }
 
-    /** Sends what was offered so far. Costs nothing if that is nothing. */
+    /** Sends the queued messages. It costs nothing if there are none. */
     public void flush() {
         if (outbox.asksForDrain()) {
             context.loop().offerUrgent(sender::drain);
@@ -106,9 +106,9 @@ public final class PeerLink {
     }
 
     /**
-     * Asks the peer, after all that was offered before, and flushes. The result comes on the links'
-     * loop. It fails with {@link CallFailed}: at once while the peer is down or when it goes down,
-     * when too many calls are open, when time is over, or when the peer refuses.
+     * Sends a request behind the queued messages, and flushes. The result completes on the links'
+     * loop. It fails with {@link CallFailed} if the peer is down or goes down, if too many calls
+     * are open, on a timeout, or if the peer rejects the request.
      *
      * @throws IllegalArgumentException if the body is longer than {@code LinkSettings.bodyBytesMax}
      */
@@ -128,7 +128,7 @@ public final class PeerLink {
         return call.result();
     }
 
-    /** Counters, and how the link stands. */
+    /** The link's counters and current state. */
     public LinkStats stats() {
         return counters.stats(
                 outbox.isUp(), outbox.keptBytes(), outbox.waitingBytes(), calls.open());
@@ -147,7 +147,10 @@ public final class PeerLink {
         if (!taken) {
             counters.refusedKept.increment();
         } else if (outbox.isClosed()) {
-            context.post(sender::drain); // it came in just then, and goes back
+            context.post(
+                    sender
+                            ::drain); // the link was abandoned meanwhile, so the message has to be
+                                      // returned
         }
         return taken;
     }

@@ -40,16 +40,16 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's side of all links. A link to a peer is made by {@link #connect} and dials it until
- * {@link #disconnect}; what peers send comes to the {@link PeerHandler}, whether they are dialled
- * or not. Each node dials each other one, and sends over the connection that it has opened.
+ * A node's end of all its links. {@link #connect} creates a link, which dials its peer until {@link
+ * #disconnect}. Messages from peers go to the {@link PeerHandler}, whether or not this node dials
+ * them. Each node dials every other node, and sends over the connection that it opened.
  *
- * <p>Any thread where not said otherwise.
+ * <p>Any thread, unless noted otherwise.
  */
 public final class PeerLinks implements LinkTable {
     private static final int ACCEPTED_MAX = 1_024;
 
-    /** More than the entrance lets have a connection at once: one that is closed is told later. */
+    /** Connections without a hello. The port's guard allows fewer, but reports a close late. */
     private static final int STRANGERS_MAX = 128;
 
     private static final int COUNTED_MAX = 1_024;
@@ -63,14 +63,14 @@ public final class PeerLinks implements LinkTable {
     private final Map<NodeId, LinkCounters> counters = new ConcurrentHashMap<>();
     private final LinkCounters othersCounters = new LinkCounters();
 
-    /** In the order of coming, so that a simulated run repeats. On the loop. */
+    /** In the order of arrival, so that simulations are deterministic. On the loop. */
     private final Set<InboundConnection> accepted = new LinkedHashSet<>();
 
     private final List<LaneWatch> watches = new CopyOnWriteArrayList<>();
     private boolean closed;
 
     /**
-     * @param loop runs all of it; {@code handler} and {@code listener} are called there
+     * @param loop runs all links, and calls {@code handler} and {@code listener}
      * @param random for jitter
      */
     public PeerLinks(
@@ -111,11 +111,11 @@ public final class PeerLinks implements LinkTable {
     }
 
     /**
-     * Dials the peer until {@link #disconnect}. With another address the next attempt goes there; a
-     * connection that stands remains.
+     * Dials the peer until {@link #disconnect}. A new address applies to the next attempt, and does
+     * not close an established connection.
      *
-     * @throws IllegalArgumentException if that is this node itself, or the address is a name that
-     *     was not looked up: links don't, since that may block
+     * @throws IllegalArgumentException if the peer is this node, or if the address is unresolved;
+     *     links do not resolve names, because that may block
      */
     public PeerLink connect(NodeId peer, InetSocketAddress address) {
         if (address.isUnresolved()) {
@@ -156,8 +156,8 @@ public final class PeerLinks implements LinkTable {
     }
 
     /**
-     * Gives the peer up: its calls fail and its kept messages are {@link PeerListener#returned
-     * returned}. What it still sends is received. Nothing happens if it is not connected to.
+     * Abandons the link, if there is one. Its calls fail, and its reliable messages are {@link
+     * PeerListener#returned returned}. Messages from the peer are still received.
      */
     public void disconnect(NodeId peer) {
         Link link = links.remove(peer);
@@ -174,10 +174,7 @@ public final class PeerLinks implements LinkTable {
         context.post(() -> receivers.admitted(peer, disk));
     }
 
-    /**
-     * Tells whether the process that was at the address has ended; see {@link
-     * PeerConnection.Dialer}.
-     */
+    /** Checks whether the process at the address has exited; see {@link PeerConnection.Dialer}. */
     public void probeProcessEnded(InetSocketAddress address, Consumer<Boolean> told) {
         context.post(() -> context.dialer().probeProcessEnded(address, told));
     }
@@ -196,7 +193,7 @@ public final class PeerLinks implements LinkTable {
         }
     }
 
-    /** Counters of the links to the peers that this node connects to. */
+    /** The counters of each link that this node dials. */
     public Map<NodeId, LinkStats> stats() {
         Map<NodeId, LinkStats> all = new TreeMap<>();
         links.forEach((peer, link) -> all.put(peer, link.face().stats()));
@@ -210,7 +207,7 @@ public final class PeerLinks implements LinkTable {
         return all;
     }
 
-    /** How often this node refused another one, or was refused. */
+    /** How many handshakes this node or its peers have rejected. */
     public long refusals() {
         return context.refusals().count();
     }
@@ -220,7 +217,7 @@ public final class PeerLinks implements LinkTable {
         context.handshake().requireVersion(version);
     }
 
-    /** Says that with each heartbeat from now on. On the loop. */
+    /** Sets the payload of future heartbeats. On the loop. */
     public void beatWith(HeartbeatPayload pulse) {
         context.loop().assertInside();
         context.pulseNow().set(pulse);
@@ -235,7 +232,7 @@ public final class PeerLinks implements LinkTable {
         return watches.stream().anyMatch(LaneWatch::isHung) ? List.of() : links.values();
     }
 
-    /** Sends a heartbeat to all peers that are up, besides the usual ones. On the loop. */
+    /** Sends an extra heartbeat to all peers that are up. On the loop. */
     public void beatNow() {
         context.loop().assertInside();
         for (Link each : beating()) {
@@ -243,7 +240,7 @@ public final class PeerLinks implements LinkTable {
         }
     }
 
-    /** Takes a connection that somebody else has opened; returns who listens to it. On the loop. */
+    /** Accepts an incoming connection, and returns its listener. On the loop. */
     public PeerConnection.Listener accept(PeerConnection connection) {
         context.loop().assertInside();
         if (closed || accepted.size() >= ACCEPTED_MAX || strangers() >= STRANGERS_MAX) {
@@ -263,7 +260,7 @@ public final class PeerLinks implements LinkTable {
         return next;
     }
 
-    /** Gives all peers up and ends their connections. On the loop. */
+    /** Abandons all links, and closes all connections. On the loop. */
     public void close() {
         context.loop().assertInside();
         closed = true;

@@ -1,8 +1,8 @@
 /**
- * What nodes say to each other: to each peer one ordered stream of messages, some of them kept
- * until the peer has acknowledged them, and answers on its way back. Begin with {@link
- * io.carillon.cluster.link.PeerLinks}. Everything here runs on one loop over a {@link
- * io.carillon.cluster.link.frame.PeerConnection}, so that a test can be the loop and the network.
+ * Carries messages between nodes: one ordered stream to each peer, with responses on its way back.
+ * Reliable messages are kept until the peer acknowledges them. Begin with {@link
+ * io.carillon.cluster.link.PeerLinks}. Each lane runs on one loop over {@link
+ * io.carillon.cluster.link.frame.PeerConnection}, so a test can replace the loop and the network.
  */
 @NullMarked
 package io.carillon.cluster.link;

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Decides which members of a list are nodes of the cluster, and why the others aren't. Every node
- * decides by the same list, in the order in which they joined, so all come to the same result: the
- * refused one leaves, and the others take no notice of it.
+ * Decides which of Hazelcast's members are admitted to the cluster, and why the others are not.
+ * Every node evaluates the same list in the order of joining, so all reach the same result: a
+ * rejected node leaves, and the others ignore it.
  *
- * @param accepted in the order of joining, the oldest first
+ * @param accepted in the order of joining, oldest first
  * @param refused with the reason
  */
 record Admission(Map<NodeId, MemberCard> accepted, Map<MemberCard, String> refused) {
 
-    /** Decides about all members, given in the order of joining. */
+    /** Evaluates all members, which must be in the order of joining. */
     static Admission of(List<MemberCard> members) {
         return of(members, 1);
     }
@@ -62,7 +62,7 @@ record Admission(Map<NodeId, MemberCard> accepted, Map<MemberCard, String> refus
         }
     }
 
-    /** A directory is open once: of two starts the later one is the living. */
+    /** A data directory can be open only once, so the higher boot number is the live process. */
     private static boolean supersedes(MemberCard later, MemberCard former) {
         return later.node().equals(former.node())
                 && later.incarnation().disk().equals(former.incarnation().disk())

@@ -24,12 +24,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node as a member of its cluster: an embedded Hazelcast member, which finds the others, tells
- * who is there and carries the shared maps.
+ * This node's membership in its cluster. It embeds a Hazelcast member, which discovers the other
+ * nodes, lists the members and stores the shared maps.
  *
- * <p>A node that starts alone is a cluster of one, without a majority unless it was told to expect
- * no other; clusters that find each other become one. So nodes may start in any order, and none of
- * them serves before {@link Members#hasMajority}.
+ * <p>A node that starts alone forms a cluster of one, which has no quorum unless it expects no
+ * other node. Clusters that find each other merge. So nodes may start in any order, and none serves
+ * clients before {@link Members#hasMajority}.
  */
 public final class ClusterMember {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.membership");
@@ -128,24 +128,23 @@ public final class ClusterMember {
         return interceptor.tlsFailure(System.nanoTime());
     }
 
-    /** Who is there. */
     public Members members() {
         return members;
     }
 
     /**
-     * A time in milliseconds that all members have alike and that goes on evenly, whether it is
-     * right or not. Any thread, also after {@link #leave}.
+     * A time in milliseconds that is the same on all members and advances steadily, but need not be
+     * correct. Any thread, even after {@link #leave}.
      */
     public LongSupplier sharedMillis() {
         return hazelcast.getCluster()::getClusterTime;
     }
 
     /**
-     * Opens a shared map; each name once. Any thread.
+     * Opens a shared map; call it once per name. Any thread.
      *
-     * @param own what this node has to say in it
-     * @param follower hears what the others say
+     * @param own this node's entries
+     * @param follower receives the entries of the other nodes
      */
     public SharedMap map(String name, OwnPart own, Follower follower, SharedMapSettings bounds) {
         SharedMap map =
@@ -155,10 +154,10 @@ public final class ClusterMember {
     }
 
     /**
-     * Opens a map in which entries are looked up; each name once, other than those of {@link #map}.
-     * Any thread.
+     * Opens a look-up map; call it once per name, which must differ from those of {@link #map}. Any
+     * thread.
      *
-     * @param lost runs on the loop when this node's part is to be written again
+     * @param lost runs on the loop when this node's part has to be written again
      */
     public LookupMap lookupMap(String name, Runnable lost) {
         long goneMillis = SharedMapSettings.DEFAULT.goneMillis();
@@ -175,15 +174,15 @@ public final class ClusterMember {
                 });
     }
 
-    /** What that map consists of in the cluster. */
+    /** The parts of the map with that name. */
     PartStores parts(String map) {
         return new HazelcastParts(hazelcast, map);
     }
 
     /**
-     * Leaves the cluster at once, as a killed process would: the others see their connections break
-     * and have copies of what the maps had here. Members then shows nobody. Blocks for a moment;
-     * never on the loop.
+     * Leaves the cluster at once, as a killed process would: the other nodes see their connections
+     * break, and use their backups of this node's partitions. {@link #members} is empty afterwards.
+     * Blocks briefly; never call it on the loop.
      */
     public void leave() {
         leaving = true;
@@ -297,7 +296,7 @@ public final class ClusterMember {
         return cards;
     }
 
-    /** Runs what blocks; waits for its end no longer than that. */
+    /** Runs a blocking task, and waits for it no longer than the limit. */
     private static void within(Duration limit, Runnable task) {
         try {
             Thread.ofVirtual().name("cluster-stop").start(task).join(limit);
@@ -318,7 +317,7 @@ public final class ClusterMember {
         }
     }
 
-    /** Leaves when it hears that this node is no part of the cluster. */
+    /** Stops the Hazelcast member when this node is expelled from the cluster. */
     private final class Expulsion implements MembersListener {
         @Override
         public void expelled(String reason) {

@@ -19,19 +19,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The time of day that all nodes have, so that a deadline means the same at each of them: that of
- * the machine in the middle. Nodes tell each other by how much their machines' clocks are ahead of
- * a time that they share. On the loop, but for the time itself.
+ * A time of day that all nodes share, so that a deadline means the same on each: the median of
+ * their machines' clocks. Each node publishes how far its machine's clock is ahead of Hazelcast's
+ * cluster time. On the loop, except for reading the time.
  */
 public final class ClusterTime implements InstantSource, OwnPart, Follower, MembersListener {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
     private static final String AHEAD = "ahead";
     private static final long INTERVAL_MILLIS = 1_000;
 
-    /** Smaller changes are not told. */
+    /** Smaller changes of the offset are not published. */
     private static final long CHANGE_MILLIS = 100;
 
-    /** From then on somebody should see to that clock. */
+    /** A machine's clock that is off by this much causes a warning. */
     private static final long WRONG_MILLIS = 1_000;
 
     private final InstantSource machine;
@@ -40,17 +40,18 @@ public final class ClusterTime implements InstantSource, OwnPart, Follower, Memb
     private final GuardedClock clock;
     private final BooleanSupplier isServing;
 
-    /** By how much the machine of each node is ahead of the shared time. */
+    /** How far each node's machine is ahead of the shared time. */
     private final Map<NodeId, Long> ahead = new HashMap<>();
 
     private volatile long middle;
     private boolean isWrong;
 
     /**
-     * Is the time of this machine until others are heard.
+     * Follows this machine's clock until other nodes have reported theirs.
      *
-     * @param sharedMillis a time that all nodes have alike, whether it is right or not
-     * @param clock what this node goes by: follows at once until it serves, and carefully then
+     * @param sharedMillis a time that is the same on all nodes, but need not be correct
+     * @param clock the node's clock, which follows changes at once until the node serves clients,
+     *     and guards against jumps afterwards
      */
     public ClusterTime(
             InstantSource machine,
@@ -67,7 +68,7 @@ public final class ClusterTime implements InstantSource, OwnPart, Follower, Memb
         ahead.put(members.self(), middle);
     }
 
-    /** Tells the others by how much this machine is ahead, from now on. */
+    /** Starts publishing this machine's offset periodically. */
     public void shareThrough(BiConsumer<String, byte[]> map, Loop loop) {
         loop.schedule(INTERVAL_MILLIS, () -> shareThrough(map, loop));
         long now = aheadNow();
@@ -160,7 +161,7 @@ public final class ClusterTime implements InstantSource, OwnPart, Follower, Memb
 
     @Override
     public void begin(NodeId owner) {
-        // What it says is taken as it comes.
+        // Each entry is applied as it arrives.
     }
 
     @Override
@@ -174,6 +175,6 @@ public final class ClusterTime implements InstantSource, OwnPart, Follower, Memb
 
     @Override
     public void complete(NodeId owner) {
-        // A node of an earlier release says nothing, and goes by its own clock.
+        // A node of an earlier release publishes no offset, and uses its own clock.
     }
 }

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares what the nodes that are there have of the settings that all should share. Nodes of the
- * first release don't tell theirs.
+ * Compares the members' values of the settings that all nodes should share. Nodes of the first
+ * release do not report theirs.
  */
 @AnyThread
 public final class CommonSettings {
@@ -31,7 +31,7 @@ public final class CommonSettings {
         this.self = self;
     }
 
-    /** These are there; on one thread. */
+    /** Sets the current members. Call it from one thread only. */
     void update(Collection<MemberCard> cards) {
         others = cards.stream().filter(card -> !card.node().equals(self.node())).toList();
         byStart =
@@ -53,7 +53,7 @@ public final class CommonSettings {
         differences = now;
     }
 
-    /** The values, each with its nodes, for people; empty if there is only one. */
+    /** Describes each value of the key with its nodes; empty if all agree. */
     private String difference(String key) {
         Map<String, Set<String>> nodes = new TreeMap<>();
         Stream.concat(Stream.of(self), others.stream())
@@ -72,12 +72,12 @@ public final class CommonSettings {
                         .collect(Collectors.joining(" and ", key + " is ", ""));
     }
 
-    /** What is not the same on all nodes that are there, for people: a sentence for each key. */
+    /** One sentence for each key whose value differs between members. */
     public List<String> differences() {
         return differences;
     }
 
-    /** The largest number that a node which is there has, or this one's. */
+    /** The largest value of a numeric setting among the members, including this node's. */
     public int largest(String key, int own) {
         return others.stream()
                 .map(card -> card.settings().get(key))
@@ -93,7 +93,7 @@ public final class CommonSettings {
         return Optional.ofNullable(byStart.get(incarnation)).map(card -> card.settings().get(key));
     }
 
-    /** Whether all nodes that are there tell theirs. */
+    /** Whether every member reports its value of the key. */
     public boolean isToldByAll(String key) {
         return others.stream().allMatch(card -> card.settings().containsKey(key));
     }

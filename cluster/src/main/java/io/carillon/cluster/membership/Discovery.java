@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Discovery {
 
     /**
-     * A list of nodes to ask; it may name this node, too, and need not name all.
+     * A list of nodes to contact. It may include this node, and need not be complete.
      *
-     * @param seeds their bind addresses; empty for a node that only waits for others to come
+     * @param seeds their bind addresses; empty for a node that only waits to be contacted
      */
     record Seeds(List<HostPort> seeds) implements Discovery {
         public Seeds {
@@ -23,10 +23,10 @@ public sealed interface Discovery {
     }
 
     /**
-     * A name that resolves to the addresses of all nodes, such as that of a headless service, which
-     * has to publish nodes that aren't ready, too.
+     * A name that resolves to the addresses of all nodes, such as that of a headless service. It
+     * must also publish nodes that are not ready.
      *
-     * @param port where all of them listen
+     * @param port the port on which all of them listen
      */
     record Dns(String name, int port) implements Discovery {
         public Dns {
@@ -41,9 +41,9 @@ public sealed interface Discovery {
     }
 
     /**
-     * The endpoints of a service, asked from the Kubernetes API.
+     * The endpoints of a service, from the Kubernetes API.
      *
-     * @param port where all of them listen
+     * @param port the port on which all of them listen
      */
     record Kubernetes(String namespace, String service, int port, KubernetesApi api)
             implements Discovery {
@@ -67,7 +67,7 @@ public sealed interface Discovery {
      * @param caCertificate in PEM; null for that of the pod's service account
      */
     record KubernetesApi(String url, @Nullable String token, @Nullable String caCertificate) {
-        /** As a pod sees it. */
+        /** The API as seen from inside a pod. */
         public static final KubernetesApi IN_POD =
                 new KubernetesApi("https://kubernetes.default.svc", null, null);
 

@@ -5,26 +5,30 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Hears what the other nodes' parts of a {@link SharedMap} say. On the map's loop.
+ * Receives the other nodes' parts of a {@link SharedMap}. On the map's loop.
  *
- * <p>It is told the latest values, not each change. Changes can be lost under load, and those of
- * different keys are not in order; {@link SharedMap#read} mends that.
+ * <p>It gets the latest values, not every change. Changes may be lost under load, and those of
+ * different keys are not ordered; {@link SharedMap#read} fetches a whole part again.
  */
 public interface Follower {
 
     /**
-     * A node's whole part is about to be told, since it came or {@link SharedMap#read} was asked.
+     * A node's whole part follows, because the node has joined or {@link SharedMap#read} was
+     * called.
      */
     void begin(NodeId owner);
 
     /**
-     * Entries of that node. A batch; keys may come again.
+     * A batch of a node's entries. A key may recur in later batches.
      *
-     * @param put latest values by key; the arrays are not to be changed
-     * @param removed keys that are gone; none of them is in {@code put}
+     * @param put the latest values by key; do not modify the arrays
+     * @param removed the deleted keys, none of which is in {@code put}
      */
     void changed(NodeId owner, Map<String, byte[]> put, Set<String> removed);
 
-    /** The whole part has been told: what was not told since {@link #begin} is not there. */
+    /**
+     * The whole part has been delivered. Keys that were not delivered since {@link #begin} do not
+     * exist.
+     */
     void complete(NodeId owner);
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 record Greeting(String cluster, NodeId node, HostPort member, @Nullable Details details) {
     private static final int MAGIC = 0x6361726c;
 
-    /** Of all that follows the length. */
+    /** The limit for the bytes that follow the length. */
     private static final int BYTES_MAX = 4_096;
 
     /** Of all releases that send no details. */
@@ -54,7 +54,7 @@ record Greeting(String cluster, NodeId node, HostPort member, @Nullable Details 
         return details == null ? FIRST_HAZELCAST_VERSION : details.hazelcastVersion();
     }
 
-    /** Whether both are of one cluster. */
+    /** Whether both nodes belong to the same cluster. */
     boolean belongsTo(Greeting other) {
         return cluster.equals(other.cluster);
     }
@@ -75,15 +75,15 @@ record Greeting(String cluster, NodeId node, HostPort member, @Nullable Details 
         out.writeInt(MAGIC);
         out.writeShort(fields.size());
         fields.writeTo(out);
-        to.write(whole.toByteArray()); // one packet
+        to.write(whole.toByteArray()); // one write, so that it leaves in one packet
         to.flush();
     }
 
     /**
-     * Takes a greeting from the stream, and nothing that follows it.
+     * Reads a greeting, and no byte beyond it.
      *
-     * @throws StreamCorruptedException if it is none
-     * @throws IOException if it does not come
+     * @throws StreamCorruptedException if the bytes are not a greeting
+     * @throws IOException if it does not arrive
      */
     static Greeting read(InputStream from) throws IOException {
         DataInputStream in = new DataInputStream(from);

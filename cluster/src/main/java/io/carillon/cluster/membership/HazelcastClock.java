@@ -4,14 +4,14 @@ import com.hazelcast.internal.util.Clock;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Hazelcast's clock, in place of the machine's: nobody sets it. Else it would take a member whose
- * time of day is set by seconds for one that hangs.
+ * A monotonic clock for Hazelcast. With the machine's clock, Hazelcast would consider a member hung
+ * after its time of day was changed by a few seconds.
  */
 public final class HazelcastClock extends Clock.ClockImpl {
     private final long startMillis = System.currentTimeMillis();
     private final long startNanos = System.nanoTime();
 
-    /** Has Hazelcast make one. Before any other call of it. */
+    /** Makes Hazelcast use this class. It must precede any other use of Hazelcast. */
     static void use() {
         System.setProperty("com.hazelcast.clock.impl", HazelcastClock.class.getName());
     }

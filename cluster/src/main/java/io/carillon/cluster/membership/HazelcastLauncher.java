@@ -32,12 +32,12 @@ final class HazelcastLauncher extends DefaultNodeContext {
 
     /** Must precede any other use of Hazelcast. */
     static void configureProcess() {
-        // Some of its loggers belong to no instance and know only this.
+        // Some of its loggers belong to no instance, and read only this property.
         System.setProperty("hazelcast.logging.type", "slf4j");
         HazelcastClock.use();
     }
 
-    /** Blocks for some seconds. */
+    /** Starts the member, which blocks for a few seconds. */
     static HazelcastInstance member(Config config, MemberTls tls) {
         return HazelcastInstanceFactory.newHazelcastInstance(
                 config, config.getInstanceName(), new HazelcastLauncher(tls));

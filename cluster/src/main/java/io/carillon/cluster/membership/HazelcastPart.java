@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A part as a distributed map of its own. Every call runs on a virtual thread: Hazelcast's
- * asynchronous ones block too, for as long as a partition has no owner.
+ * One node's part, stored as a Hazelcast map of its own. Every call runs on a virtual thread,
+ * because even Hazelcast's asynchronous methods block while a partition has no owner.
  */
 final class HazelcastPart implements PartStore {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.membership");
@@ -37,9 +37,9 @@ final class HazelcastPart implements PartStore {
     private final Supplier<List<String>> partitionKeys;
 
     /**
-     * The map of that name, looked up whenever it is needed.
+     * Creates a part whose map is looked up for each use.
      *
-     * @param partitionKeys a key of each partition
+     * @param partitionKeys one key of each partition
      */
     HazelcastPart(Supplier<IMap<String, byte[]>> map, Supplier<List<String>> partitionKeys) {
         this.map = map;
@@ -77,7 +77,7 @@ final class HazelcastPart implements PartStore {
             Function<List<Map.Entry<String, byte[]>>, CompletionStage<Void>> page) {
         return blocking(
                 () -> {
-                    // The map's own iterator would ask for each value by itself.
+                    // The map's own iterator would fetch each value separately.
                     for (String key : partitionKeys.get()) {
                         Predicate<String, byte[]> partition =
                                 Predicates.partitionPredicate(key, Predicates.alwaysTrue());
@@ -148,7 +148,7 @@ final class HazelcastPart implements PartStore {
                         () -> {
                             try {
                                 result.complete(task.call());
-                            } catch (Throwable e) { // whoever waits has to hear of it
+                            } catch (Throwable e) { // the caller must get every failure
                                 result.completeExceptionally(e);
                             }
                         });

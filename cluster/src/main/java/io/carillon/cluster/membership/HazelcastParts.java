@@ -10,9 +10,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The parts of a shared map: a distributed map for each node, named after it. */
+/** The parts of a shared map: one Hazelcast map per node, named after that node. */
 final class HazelcastParts implements PartStores {
-    /** What the names of all of them begin with. */
+    /** The prefix of all their names. */
     static final String PREFIX = "carillon:";
 
     private final HazelcastInstance hazelcast;
@@ -39,7 +39,7 @@ final class HazelcastParts implements PartStores {
                 }
             }
         } catch (HazelcastInstanceNotActiveException e) {
-            return Set.of(); // stopped: nobody is left to ask for
+            return Set.of(); // this member has stopped
         }
         return owners;
     }
@@ -49,7 +49,7 @@ final class HazelcastParts implements PartStores {
         of(owner).watch(lost);
     }
 
-    /** A key of each partition, so that a map can be read partition by partition. */
+    /** One key of each partition, so that a map can be read partition by partition. */
     private List<String> partitionKeys() {
         PartitionService partitions = hazelcast.getPartitionService();
         String[] keys = new String[partitions.getPartitions().size()];

@@ -1,9 +1,9 @@
 package io.carillon.cluster.membership;
 
 /**
- * An address to listen at or connect to: a host name or an address, and a port.
+ * A host name or IP address with a port.
  *
- * @param host as configured; an IPv6 address without brackets
+ * @param host as configured; an IPv6 address has no brackets
  * @param port 1 to 65,535
  */
 public record HostPort(String host, int port) {

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Gathers changes from the cluster's threads, the latest of each key, for one task on a loop. What
- * finds no room is dropped and told as lost.
+ * Collects changes from Hazelcast's threads for one task on a loop, keeping the latest of each key.
+ * If it is full, it drops further keys and reports a loss.
  */
 final class Inbox implements PartStore.Changes {
 
-    /** Takes what has gathered, on the loop. */
+    /** Receives the collected changes, on the loop. */
     interface Taker {
         void take(Map<String, byte[]> put, Set<String> removed, boolean lost);
     }
@@ -21,7 +21,7 @@ final class Inbox implements PartStore.Changes {
     private final int entriesMax;
     private final Taker taker;
 
-    // Under the lock of this object, which is held for one look-up each.
+    // Guarded by this object's lock, which is only held briefly.
     private Map<String, byte[]> put = new HashMap<>();
     private Set<String> removed = new HashSet<>();
     private boolean lost;

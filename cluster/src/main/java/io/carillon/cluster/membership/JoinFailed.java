@@ -2,7 +2,7 @@ package io.carillon.cluster.membership;
 
 import org.jspecify.annotations.Nullable;
 
-/** This node can't be a member of the cluster; the message says why and what to do. */
+/** Thrown if this node cannot join the cluster. The message gives the cause and the next step. */
 public final class JoinFailed extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class JoinInterceptor implements MemberSocketInterceptor {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.membership");
 
-    /** The other side answers at once, or is no node. */
+    /** A real node sends its greeting at once. */
     private static final int GREETING_MILLIS_MAX = 2_000;
 
     private static final int HANDSHAKE_MILLIS_MAX = 10_000;

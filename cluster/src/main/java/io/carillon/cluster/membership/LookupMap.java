@@ -42,11 +42,10 @@ public final class LookupMap extends Shared {
     }
 
     /**
-     * Writes entries to this node's part and removes others; one call is under way at a time.
-     * Completes when all of it is in the cluster, or exceptionally when that isn't known of some of
-     * it: without a majority, say.
+     * Writes and removes entries of this node's part. Only one call may be in flight. The stage
+     * fails if any change may not have been stored, for example without a quorum.
      *
-     * @param removed keys; none of them is in {@code put}
+     * @param removed keys, none of which is in {@code put}
      */
     public CompletionStage<Void> write(Map<String, byte[]> put, Set<String> removed) {
         loop.assertInside();
@@ -71,7 +70,7 @@ public final class LookupMap extends Shared {
         gone.start();
     }
 
-    /** The other side won, without what this node wrote meanwhile. */
+    /** After a merge, Hazelcast has discarded what this node wrote during the partition. */
     @Override
     void healed() {
         loop.assertInside();
@@ -91,7 +90,7 @@ public final class LookupMap extends Shared {
         }
     }
 
-    /** Removes what a former start of this node left behind, before the first write. */
+    /** Removes the entries of this node's previous start, before the first write. */
     private CompletionStage<Void> emptied(PartStore own) {
         if (emptied == null || emptied.isCompletedExceptionally()) {
             emptied = own.clear().toCompletableFuture();

@@ -83,7 +83,7 @@ public record MemberCard(
                 0);
     }
 
-    /** As text, for the wire. */
+    /** The card as Hazelcast member attributes. */
     Map<String, String> attributes() {
         Map<String, String> attributes = new LinkedHashMap<>();
         attributes.put(NODE, node.name());
@@ -105,9 +105,9 @@ public record MemberCard(
     }
 
     /**
-     * Reads {@link #attributes}; what a later release adds is left out.
+     * Parses {@link #attributes}, and ignores those that a later release adds.
      *
-     * @throws IllegalArgumentException if one is missing or can't be read
+     * @throws IllegalArgumentException if one is missing or invalid
      */
     static MemberCard of(Map<String, String> attributes) {
         return new MemberCard(

@@ -26,46 +26,48 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Our settings in Hazelcast's terms. */
+/** Translates the node's settings into a Hazelcast configuration. */
 final class MemberConfig {
     private static final String MAJORITY = "carillon-majority";
     private static final int CONNECT_SECONDS_MAX = 2;
 
-    /** How long nodes that start together look for an older one before one of them begins. */
+    /** How long a starting node searches for an existing cluster before it forms its own. */
     private static final int SEARCH_SECONDS = 1;
 
-    /** All of them have a reason; what isn't named keeps its default. */
+    /** The properties that differ from Hazelcast's defaults. */
     private static final Map<String, String> PROPERTIES =
             Map.ofEntries(
                     Map.entry("hazelcast.logging.type", "slf4j"),
                     Map.entry("hazelcast.logging.details.enabled", "false"),
                     Map.entry("hazelcast.phone.home.enabled", "false"),
-                    // The node decides when it stops, and in which order.
+                    // The node controls its own shutdown order.
                     Map.entry("hazelcast.shutdownhook.enabled", "false"),
                     Map.entry("hazelcast.jmx", "false"),
                     Map.entry("hazelcast.slow.operation.detector.enabled", "false"),
                     Map.entry("hazelcast.health.monitoring.level", "OFF"),
                     Map.entry("hazelcast.heartbeat.interval.seconds", "1"),
-                    // Links that fail between some pairs only: the oldest node resolves it, once
-                    // nobody has said anything new for so long. Both ends say it, a second apart.
+                    // If only some pairs of nodes lose contact, the oldest member resolves that
+                    // after so many heartbeats without a new report. The two ends report it up to a
+                    // second apart.
                     Map.entry(
                             "hazelcast.partial.member.disconnection.resolution.heartbeat.count",
                             "2"),
 
-                    // It would sleep for a second, and connects when it first sends anyway.
+                    // Hazelcast would sleep for a second, although it connects on the first send
+                    // anyway.
                     Map.entry("hazelcast.connect.all.wait.seconds", "0"),
-                    // A node that asks is let in at once: it asks once a second only.
+                    // Admit a joining node at once, because it asks only once a second.
                     Map.entry("hazelcast.wait.seconds.before.join", "0"),
                     Map.entry("hazelcast.max.wait.seconds.before.join", "5"),
-                    // Parts that were apart look for each other so often.
+                    // How often the sides of a partition search for each other.
                     Map.entry("hazelcast.merge.first.run.delay.seconds", "1"),
                     Map.entry("hazelcast.merge.next.run.delay.seconds", "1"),
 
-                    // A write whose backup isn't known to be there is an error, and tried again.
+                    // A write whose backup is unconfirmed fails, and is retried.
                     Map.entry("hazelcast.operation.fail.on.indeterminate.state", "true"),
                     Map.entry("hazelcast.operation.call.timeout.millis", "10000"),
 
-                    // Small pools: the maps carry what changes, not each message.
+                    // Small pools suffice, because the maps carry state changes and no messages.
                     Map.entry("hazelcast.partition.count", "67"),
                     Map.entry("hazelcast.operation.thread.count", "2"),
                     Map.entry("hazelcast.operation.generic.thread.count", "2"),
@@ -77,9 +79,9 @@ final class MemberConfig {
     private MemberConfig() {}
 
     /**
-     * The whole configuration.
+     * Builds the configuration.
      *
-     * @param isMajority whether these members are enough for the maps to be written
+     * @param isMajority whether these members are a quorum, which writes to the maps need
      */
     static Config of(
             MemberSettings settings,
@@ -92,13 +94,14 @@ final class MemberConfig {
         PROPERTIES.forEach(config::setProperty);
         timeouts(config, settings.failureTimeout());
         if (settings.discovery() instanceof Discovery.Kubernetes) {
-            // Each look is a question to the API server, for as long as the cluster is there.
+            // Each search queries the API server, for as long as the cluster runs.
             config.setProperty("hazelcast.merge.next.run.delay.seconds", "10");
         }
         config.getJetConfig().setEnabled(false);
         config.getMetricsConfig().setEnabled(false);
         settings.card().attributes().forEach(config.getMemberAttributeConfig()::setAttribute);
-        // Whoever reaches the port can send objects: of Hazelcast's and Java's classes only.
+        // Anyone who reaches the port can send objects, so allow only Hazelcast's and Java's
+        // classes.
         config.getSerializationConfig()
                 .setJavaSerializationFilterConfig(new JavaSerializationFilterConfig());
         network(config, settings, interceptor);
@@ -124,7 +127,7 @@ final class MemberConfig {
                 "hazelcast.mastership.claim.timeout.seconds", Long.toString(4 * seconds));
     }
 
-    /** One port, for members only: there is no endpoint for clients, REST or anything else. */
+    /** Opens one port, for members only. There is no endpoint for clients or REST. */
     private static void network(Config config, MemberSettings settings, JoinInterceptor interceptor)
             throws UnknownHostException {
         boolean any = MemberSettings.isWildcard(settings.bind());
@@ -133,14 +136,14 @@ final class MemberConfig {
                         .setPort(settings.bind().port())
                         .setPortAutoIncrement(false);
         endpoint.setSocketConnectTimeoutSeconds(CONNECT_SECONDS_MAX);
-        endpoint.setSocketLingerSeconds(-1); // closes in order, where the default resets
+        endpoint.setSocketLingerSeconds(-1); // closes gracefully; the default sends a reset
         endpoint.setSocketInterceptorConfig(
                 new SocketInterceptorConfig().setEnabled(true).setImplementation(interceptor));
         if (any || settings.publicAddress() != null) {
             endpoint.setPublicAddress(settings.reachedAt().toString());
         }
         if (!any) {
-            // Its search for a matching interface would not find most addresses of 127.0.0.0/8.
+            // Hazelcast's search for a matching interface misses most addresses in 127.0.0.0/8.
             config.setProperty(
                     "hazelcast.local.localAddress",
                     InetAddress.getByName(settings.bind().host()).getHostAddress());
@@ -179,9 +182,10 @@ final class MemberConfig {
                 .setProperty("namespace", service.namespace())
                 .setProperty("service-name", service.service())
                 .setProperty("service-port", Integer.toString(service.port()))
-                // A node is ready only with a majority, which it can't find without these.
+                // A node is ready only with a quorum, so it must find unready peers.
                 .setProperty("resolve-not-ready-addresses", "true")
-                // Else it asks for the nodes' own addresses too, and warns that it gets none.
+                // Otherwise it also queries the hosts' external addresses, and warns that there are
+                // none.
                 .setProperty("expose-externally", "false")
                 .setProperty("kubernetes-api-retries", "2")
                 .setProperty("kubernetes-master", service.api().url());
@@ -200,8 +204,8 @@ final class MemberConfig {
     }
 
     /**
-     * Is asked whenever a member comes or goes, and once a second since it hears heartbeats: a node
-     * that is alone hears of no member, and the size may change without one.
+     * Hazelcast evaluates this when a member joins or leaves. Being {@code HeartbeatAware} adds an
+     * evaluation each second, which a lone node needs, as does a change of the cluster's size.
      */
     private record Majority(Predicate<Collection<Member>> isMajority)
             implements SplitBrainProtectionFunction, HeartbeatAware {
@@ -214,7 +218,7 @@ final class MemberConfig {
         public void onHeartbeat(Member member, long timestamp) {}
     }
 
-    /** What the smaller side wrote meanwhile is discarded: each node writes its part again. */
+    /** A merge discards the smaller side's writes, and each node then writes its part again. */
     private static MapConfig maps() {
         return new MapConfig(HazelcastParts.PREFIX + "*")
                 .setInMemoryFormat(InMemoryFormat.OBJECT)

@@ -33,7 +33,7 @@ public record MemberSettings(
         }
     }
 
-    /** Where the others find this node. */
+    /** The address that other nodes connect to. */
     HostPort reachedAt() {
         return publicAddress == null ? bind : publicAddress;
     }

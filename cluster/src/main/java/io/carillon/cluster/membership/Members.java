@@ -36,10 +36,10 @@ import org.slf4j.LoggerFactory;
 public final class Members {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.membership");
 
-    /** Longer than a node needs to be back in the list, on a busy machine too. */
+    /** Longer than a node needs to return to Hazelcast's list, even on a busy machine. */
     private static final long MISSING_MILLIS_MAX = 15_000;
 
-    /** That time is counted in looks: a clock may be hours ahead for a moment. */
+    /** That time is counted in checks at this interval, because the clock may jump. */
     private static final long LOOK_MILLIS = 100;
 
     private final Loop loop;
@@ -54,10 +54,13 @@ public final class Members {
     private boolean restarting;
     private Predicate<Peer> vouched = _ -> false;
 
-    /** The last list. */
+    /** The latest member list. */
     private List<MemberCard> listed = List.of();
 
-    /** The nodes that are there though they are not in the list, and since which look. */
+    /**
+     * Nodes that are kept although Hazelcast does not list them, each with the check at which it
+     * went missing.
+     */
     private final Map<NodeId, Long> missing = new HashMap<>();
 
     private Set<Incarnation> suspended = Set.of();
@@ -73,7 +76,7 @@ public final class Members {
 
     private int featureLevel = 1;
 
-    /** Begins with nobody there, not even this node, and no majority. Any thread. */
+    /** Starts without members, not even this node, and so without a quorum. Any thread. */
     public Members(Loop loop, InstantSource clock, MemberCard self) {
         this.loop = loop;
         this.clock = clock;
@@ -83,7 +86,9 @@ public final class Members {
         this.size = self.size();
     }
 
-    /** Adds a listener and tells it at once who is there. On the loop. */
+    /**
+     * Adds a listener, and immediately reports the current members and quorum to it. On the loop.
+     */
     public void listen(MembersListener listener) {
         loop.assertInside();
         listeners.add(listener);
@@ -92,8 +97,8 @@ public final class Members {
     }
 
     /**
-     * Keeps nodes that are missing in a list, for {@value #MISSING_MILLIS_MAX} ms at most, while
-     * that is true of them; not if this node is missing itself. On the loop.
+     * Keeps a node that is missing from the list while it is vouched for, but for at most {@value
+     * #MISSING_MILLIS_MAX} ms, and not if this node is missing too. On the loop.
      */
     public void keepWhile(Predicate<Peer> isVouchedFor, Predicate<NodeId> isStopping) {
         loop.assertInside();
@@ -105,18 +110,18 @@ public final class Members {
                                 && isVouchedFor.test(peer);
     }
 
-    /** All nodes that are there, this one among them, in the order of joining. Any thread. */
+    /** All members, including this node, in the order of joining. Any thread. */
     public List<Peer> present() {
         return snapshot;
     }
 
-    /** The node of that name, if it is there. On the loop. */
+    /** The member with that name, or null. On the loop. */
     public @Nullable Peer find(NodeId node) {
         loop.assertInside();
         return present.get(node);
     }
 
-    /** True if this node has been there for longest: it does what one has to do for all. Loop. */
+    /** True if this node is the oldest member, which performs cluster-wide chores. On the loop. */
     public boolean isOldest() {
         loop.assertInside();
         return !present.isEmpty() && present.keySet().iterator().next().equals(self.node());
@@ -127,12 +132,12 @@ public final class Members {
         return self.node();
     }
 
-    /** True while more than half of {@link #size} nodes are in reach. Any thread. */
+    /** True while more than half of {@link #size} nodes are reachable. Any thread. */
     public boolean hasMajority() {
         return majority;
     }
 
-    /** How many nodes the cluster is taken to have. Any thread. */
+    /** The number of nodes that count for the quorum. Any thread. */
     public int size() {
         return size;
     }
@@ -142,12 +147,12 @@ public final class Members {
         return self.size();
     }
 
-    /** What nodes have of the settings that all should share. Any thread. */
+    /** The members' values of the settings that all should share. Any thread. */
     public CommonSettings settings() {
         return settings;
     }
 
-    /** True if so many nodes are a majority. Any thread. */
+    /** True if that many nodes are a quorum. Any thread. */
     boolean isMajority(int nodes) {
         return 2 * nodes > size;
     }
@@ -172,7 +177,7 @@ public final class Members {
     }
 
     /**
-     * Takes the list of all members, in the order of joining; an empty one if this node has left.
+     * Applies a new member list, which is in the order of joining, or empty if this node has left.
      * On the loop.
      */
     public void update(List<MemberCard> members) {
@@ -247,7 +252,7 @@ public final class Members {
         }
     }
 
-    /** Those that are not in the list and stay nevertheless. */
+    /** The nodes that remain members although they are missing from the list. */
     private Set<NodeId> kept(Map<NodeId, MemberCard> now) {
         Set<NodeId> kept = new HashSet<>();
         if (now.containsKey(self.node())) {
@@ -274,7 +279,7 @@ public final class Members {
         return looks - since < MISSING_MILLIS_MAX / LOOK_MILLIS;
     }
 
-    /** Ends this node's part in the cluster and tells so, once. On the loop. */
+    /** Expels this node from the cluster, and notifies the listeners once. On the loop. */
     void expel(String reason) {
         loop.assertInside();
         if (expelled) {
@@ -325,7 +330,7 @@ public final class Members {
     }
 
     private void tellLeft(Peer peer) {
-        if (!present.isEmpty()) { // else it is this one that leaves
+        if (!present.isEmpty()) { // otherwise this node is the one that leaves
             LOG.info("node {} ({}) is down", peer.node(), peer.address());
         }
         listeners.forEach(listener -> listener.left(peer));

@@ -1,23 +1,23 @@
 package io.carillon.cluster.membership;
 
-/** Hears of nodes that come and go. On the loop of {@link Members}, in the order of events. */
+/** Receives membership changes. On the loop of {@link Members}, in the order of events. */
 public interface MembersListener {
 
-    /** A node has come, or this one begins to listen and it was there. Never this node itself. */
+    /** A node has joined, or was a member when this listener was added. Never this node itself. */
     default void joined(Peer peer) {}
 
     /**
-     * A node has gone, or has been started again: then {@link #joined} follows. It may be alive
-     * still and only out of reach.
+     * A node has left. It may still be running, but unreachable. If it has restarted, {@link
+     * #joined} follows.
      */
     default void left(Peer peer) {}
 
-    /** The nodes in reach have become a majority, or are none any more. */
+    /** The reachable nodes have become a quorum, or have ceased to be one. */
     default void majority(boolean there) {}
 
     /**
-     * This node isn't part of the cluster, or no longer, and has to stop; the reason says what to
-     * do. Nothing else is told after that.
+     * This node is not, or no longer, part of the cluster, and has to stop. The reason says what to
+     * do. No further event follows.
      */
     default void expelled(String reason) {}
 }

@@ -4,7 +4,7 @@ import io.carillon.loop.Loop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says from time to time that nodes are missing, and what may keep them away. On the loop. */
+/** Periodically logs that nodes are missing, with possible causes. On the loop. */
 final class MissingNodes {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.membership");
     private static final long FIRST_MILLIS = 10_000;
@@ -20,7 +20,6 @@ final class MissingNodes {
         this.settings = settings;
     }
 
-    /** Begins to look. */
     static void watch(Loop loop, Members members, MemberSettings settings) {
         MissingNodes missing = new MissingNodes(loop, members, settings);
         loop.schedule(FIRST_MILLIS, missing::look);

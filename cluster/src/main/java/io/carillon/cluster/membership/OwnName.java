@@ -8,25 +8,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Waits until the name by which the others are to find this node can be looked up: a name service
- * may learn of a host some seconds after its start, and Hazelcast asks once.
+ * Waits until this node's advertised name can be resolved. DNS may learn of a host some seconds
+ * after its start, and Hazelcast resolves the name only once.
  *
  * @param pauseMillis between two look-ups
- * @param lookupsMax after which it is given up
+ * @param lookupsMax how many look-ups may fail
  */
 record OwnName(Lookup lookup, long pauseMillis, int lookupsMax) {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.membership");
 
-    /** For half a minute. */
+    /** Waits for up to half a minute. */
     static final OwnName SYSTEM = new OwnName(InetAddress::getByName, 500, 60);
 
-    /** Looks up a host; blocks. */
+    /** Resolves a host name; blocks. */
     interface Lookup {
         InetAddress find(String host) throws UnknownHostException;
     }
 
     /**
-     * Blocks until then.
+     * Blocks until the name resolves.
      *
      * @throws JoinFailed if the name stays unknown
      */
@@ -56,7 +56,7 @@ record OwnName(Lookup lookup, long pauseMillis, int lookupsMax) {
 
     private void pause() throws JoinFailed {
         try {
-            // Nobody counts down: this is a wait that an interrupt ends.
+            // The latch is never released, so this is an interruptible sleep.
             new CountDownLatch(1).await(pauseMillis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

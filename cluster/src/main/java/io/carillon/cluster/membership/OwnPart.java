@@ -4,18 +4,16 @@ import java.util.Iterator;
 import java.util.Map;
 
 /**
- * This node's entries in a {@link SharedMap}: the truth, of which the map holds a copy. On the
- * map's loop.
+ * This node's authoritative entries, of which a {@link SharedMap} holds a copy. On the map's loop.
  */
 public interface OwnPart {
 
     /**
-     * All entries, read a batch at a time while they may change. The iterator has to bear that: an
-     * entry that is there all the time comes, with its value of the moment; one that is added or
-     * removed meanwhile may come or not, since that is told to the map, too.
+     * All entries, which are read in batches and may change in between. The iterator must return
+     * each entry that exists throughout, with its current value. It may return or skip those that
+     * are added or removed meanwhile, because the map is notified of them separately.
      */
     Iterator<Map.Entry<String, byte[]>> entries();
 
-    /** True if there is an entry of that key now. */
     boolean has(String key);
 }

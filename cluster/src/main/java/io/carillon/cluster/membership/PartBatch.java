@@ -23,7 +23,7 @@ final class PartBatch {
         return size() < settings.batchEntriesMax() && bytes < settings.batchBytesMax();
     }
 
-    /** Adds a value, or with null a removal; it takes the place of an earlier one of the key. */
+    /** Adds a value, or a removal for null. It replaces an earlier change of the same key. */
     void add(String key, byte @Nullable [] value) {
         bytes += key.length();
         if (value == null) {

@@ -11,9 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Empties the parts of nodes that have been away for long. Every node keeps watch, and the oldest
- * one of a majority acts: so it happens though the one that saw the node go may be gone itself. On
- * the loop.
+ * Empties the parts of nodes that have been down for long. Every node tracks them, and the oldest
+ * node of a quorum acts, so the cleanup does not depend on any one node. On the loop.
  */
 final class PartCleanup {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.membership");
@@ -43,7 +42,7 @@ final class PartCleanup {
         this.goneMillis = goneMillis;
     }
 
-    /** Looks now, and from time to time. */
+    /** Checks now, and then periodically. */
     void start() {
         if (stopped) {
             return;

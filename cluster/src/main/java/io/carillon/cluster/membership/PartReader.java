@@ -14,10 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows another node's part of a shared map: begins to listen, then reads it, and tells both to
- * the follower. While it reads, what a change has touched is newer than what a page says of it.
+ * Follows another node's part of a shared map: it subscribes to changes, then reads the whole part,
+ * and passes both to the follower. During the read, a change wins over a page's value of the same
+ * key.
  *
- * <p>State belongs to the loop; changes come in on the cluster's threads through {@link Inbox}.
+ * <p>Its state belongs to the loop. Changes arrive on Hazelcast's threads, through {@link Inbox}.
  */
 final class PartReader {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.membership");
@@ -34,7 +35,7 @@ final class PartReader {
     private boolean reading;
     private boolean readAgain;
 
-    /** Keys that changes have touched since the reading began. */
+    /** Keys that have changed since the current read began. */
     private final Set<String> touched = new HashSet<>();
 
     private final int touchedMax;
@@ -53,18 +54,18 @@ final class PartReader {
         this.inbox = new Inbox(loop, settings.eventsMax(), this::take);
     }
 
-    /** Begins to listen, and reads once it does. */
+    /** Subscribes to changes, and then reads the part. */
     void start() {
         loop.assertInside();
         store.listen(inbox)
                 .whenComplete((end, failure) -> loop.offer(() -> listening(end, failure)));
     }
 
-    /** Reads the whole part again; the changes go on meanwhile. */
+    /** Reads the whole part again, while changes continue to be delivered. */
     void read() {
         loop.assertInside();
         if (stopped || listening == null) {
-            return; // it is read anyway as soon as it is listened to
+            return; // it is read anyway once the subscription exists
         }
         if (reading) {
             readAgain = true;
@@ -76,7 +77,7 @@ final class PartReader {
         store.read(this::page).whenComplete((done, failure) -> loop.offer(() -> readDone(failure)));
     }
 
-    /** Tells nothing any more. */
+    /** Stops notifying the follower. */
     void stop() {
         loop.assertInside();
         stopped = true;
@@ -86,7 +87,7 @@ final class PartReader {
         }
     }
 
-    /** Changes that found no room and were made up for by reading all. Any thread. */
+    /** How many changes were dropped, and replaced by a full read. Any thread. */
     long overflows() {
         return inbox.overflows();
     }
@@ -109,7 +110,7 @@ final class PartReader {
         loop.offer(
                 () -> {
                     if (stopped) {
-                        next.cancel(false); // ends the reading
+                        next.cancel(false); // ends the read
                         return;
                     }
                     Map<String, byte[]> put = new HashMap<>();
@@ -151,7 +152,7 @@ final class PartReader {
             touched.addAll(removed);
             if (touched.size() > touchedMax) {
                 touched.clear();
-                readAgain = true; // what a page overwrites with something older is read again
+                readAgain = true; // a page may now overwrite a newer value, so read again
             }
         }
         tell(put, removed);

@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
 interface PartStore {
 
     /**
-     * Writes both; completes when all of it is in the cluster and backed up, or exceptionally when
-     * that isn't known of some of it. Never called while a former call is under way.
+     * Writes and removes entries. The stage completes once all changes are stored and backed up,
+     * and fails if that is unknown for any of them. Only one call is in flight at a time.
      */
     CompletionStage<Void> write(Map<String, byte[]> put, Set<String> removed);
 
     /**
-     * Reads the part, a page after the other: the next one once the stage that the last was
-     * answered with is complete. Entries that change meanwhile may be missed. Completes at the end,
-     * or exceptionally when it failed or a page's stage did.
+     * Reads the part page by page. The next page is read once the stage that was returned for the
+     * previous one completes. Entries that change meanwhile may be missed. The result fails if the
+     * read or a page's stage does.
      */
     CompletionStage<Void> read(
             Function<List<Map.Entry<String, byte[]>>, CompletionStage<Void>> page);
@@ -27,19 +27,22 @@ interface PartStore {
     /** The value of one key; null if there is none. */
     CompletionStage<byte @Nullable []> get(String key);
 
-    /** Removes all entries; completes exceptionally when that isn't known of some. */
+    /** Removes all entries. The stage fails if some may remain. */
     CompletionStage<Void> clear();
 
-    /** Begins to tell of changes, and returns what ends it. The order of one key's is kept. */
+    /**
+     * Subscribes to changes, and returns a task that unsubscribes. The changes of one key are in
+     * order.
+     */
     CompletionStage<Runnable> listen(Changes changes);
 
-    /** Hears of changes, on a thread of the cluster's. */
+    /** Receives changes, on one of Hazelcast's threads. */
     interface Changes {
         void put(String key, byte[] value);
 
         void removed(String key);
 
-        /** All entries are gone, or some may have been lost. */
+        /** The part was cleared, or some entries may have been lost. */
         void lost();
     }
 }

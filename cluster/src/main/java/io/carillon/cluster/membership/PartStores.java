@@ -8,12 +8,12 @@ interface PartStores {
 
     PartStore of(NodeId owner);
 
-    /** All nodes that have or had a part, whether they are there or not. */
+    /** All nodes that have or had a part, whether or not they are members now. */
     Set<NodeId> owners();
 
     /**
-     * Runs the task, on a thread of the cluster's, whenever entries of that part may have been
-     * lost: more nodes died at once than there are copies, or somebody took its owner for gone.
+     * Runs the task, on one of Hazelcast's threads, whenever entries of that part may have been
+     * lost: more nodes failed at once than there are replicas, or another node has cleaned it up.
      */
     void watch(NodeId owner, Runnable lost);
 }

@@ -12,20 +12,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this node's part of a shared map like its {@link OwnPart}: changes are gathered by key and
- * written a batch after the other. A batch that fails is written again, since nobody else writes
- * these keys.
+ * Keeps this node's part of a shared map equal to its {@link OwnPart}. Changes are collected by
+ * key, and written one batch at a time. A failed batch is simply written again, since no other node
+ * writes these keys.
  *
- * <p>When everything has to be written (at first, after a heal, or because too much waited) the
- * entries are pulled from the part batch by batch, and at the end what the map has beyond them is
- * removed: at no time does the map lack an entry that it had rightly. All on the loop.
+ * <p>A full write happens at the start, after a merge, and when too many changes wait. It writes
+ * all entries in batches, and only then removes surplus ones, so a valid entry is never missing
+ * from the map. All on the loop.
  */
 final class PartWriter {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.membership");
     private static final long RETRY_MILLIS_MIN = 100;
     private static final long RETRY_MILLIS_MAX = 5_000;
 
-    /** A batch that fails now and then, as when data moves, is nothing to tell. */
+    /**
+     * Occasional failures are normal while partitions migrate, so only repeated ones are logged.
+     */
     private static final long RETRY_MILLIS_WARN = 16 * RETRY_MILLIS_MIN;
 
     private final String name;
@@ -34,7 +36,7 @@ final class PartWriter {
     private final PartStore store;
     private final SharedMapSettings settings;
 
-    /** Changes that wait, the latest of each key; null for a removal. */
+    /** The latest unwritten change of each key; null for a removal. */
     private final Map<String, byte @Nullable []> waiting = new LinkedHashMap<>();
 
     private @Nullable Iterator<Map.Entry<String, byte[]>> everything;
@@ -68,11 +70,12 @@ final class PartWriter {
         change(key, null);
     }
 
-    /** Writes all entries, and removes all others. */
+    /** Starts a full write, which also removes surplus entries. */
     void writeEverything() {
         loop.assertInside();
         if (everything != null) {
-            everythingAgain = true; // those already pulled may be lost by now
+            everythingAgain =
+                    true; // the entries that were already written may have been lost again
             return;
         }
         everything = own.entries();
@@ -80,14 +83,14 @@ final class PartWriter {
         askRound();
     }
 
-    /** Writes while true; gathers meanwhile. */
+    /** Enables or pauses writing. Changes are collected during a pause. */
     void run(boolean run) {
         loop.assertInside();
         running = run;
         askRound();
     }
 
-    /** True if the map has all that the part has, as far as is known. */
+    /** True if no change is waiting or being written. */
     boolean isIdle() {
         loop.assertInside();
         return waiting.isEmpty() && everything == null && !writing && !sweepDue && !sweeping;
@@ -111,13 +114,13 @@ final class PartWriter {
         loop.assertInside();
         waiting.put(key, value);
         if (waiting.size() > settings.waitingEntriesMax()) {
-            waiting.clear(); // the part has them all
+            waiting.clear(); // the full write includes them
             writeEverything();
         }
         askRound();
     }
 
-    /** At the end of the turn, so that what comes together is written together. */
+    /** Schedules a write for the end of the turn, so that the turn's changes form one batch. */
     private void askRound() {
         if (!roundAsked) {
             roundAsked = true;
@@ -173,7 +176,7 @@ final class PartWriter {
             return;
         }
         failures++;
-        batch.put().forEach(waiting::putIfAbsent); // what came since is newer
+        batch.put().forEach(waiting::putIfAbsent); // a change made since is newer
         for (String key : batch.removed()) {
             if (!waiting.containsKey(key)) {
                 waiting.put(key, null);
@@ -196,7 +199,7 @@ final class PartWriter {
         retryMillis = Math.min(2 * retryMillis, RETRY_MILLIS_MAX);
     }
 
-    /** Removes from the map what the part does not have. */
+    /** Removes the map's entries that this node no longer has. */
     private void sweep() {
         if (!sweepDue || sweeping) {
             return;
@@ -222,7 +225,7 @@ final class PartWriter {
         return next;
     }
 
-    /** The next page may come when there is room for it. */
+    /** Lets the sweep read its next page, if few enough changes are waiting. */
     private void releaseSweep() {
         CompletableFuture<Void> page = sweepPage;
         if (page != null && waiting.size() <= settings.waitingEntriesMax() / 2) {

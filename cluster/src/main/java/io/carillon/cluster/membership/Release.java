@@ -5,8 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A release of Carillon. Two of them may work side by side if they are of one major version and
- * their minor versions are neighbours, so that a cluster can be upgraded node by node.
+ * A release of Carillon. Two releases may share a cluster if they have the same major version and
+ * equal or adjacent minor versions, which allows rolling upgrades.
  */
 public record Release(int major, int minor, int patch) implements Comparable<Release> {
     private static final Pattern FORM =
@@ -17,9 +17,9 @@ public record Release(int major, int minor, int patch) implements Comparable<Rel
                     .thenComparingInt(Release::patch);
 
     /**
-     * Reads {@code 1.2.3}; what follows a dash is left out.
+     * Parses {@code 1.2.3}, and ignores a suffix after a dash.
      *
-     * @throws IllegalArgumentException if it isn't of that form
+     * @throws IllegalArgumentException if the text has another form
      */
     public static Release parse(String text) {
         Matcher form = FORM.matcher(text);

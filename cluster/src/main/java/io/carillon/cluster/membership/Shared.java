@@ -1,14 +1,14 @@
 package io.carillon.cluster.membership;
 
-/** Data that a member shares with the others while it is one. On the loop of the member. */
+/** Data that a node shares with the others while it is a member. On the member's loop. */
 abstract sealed class Shared permits SharedMap, LookupMap {
 
     /** The member has joined. */
     abstract void start();
 
-    /** Parts of the cluster that were apart have come together. */
+    /** The sides of a network partition have merged. */
     abstract void healed();
 
-    /** The member leaves. */
+    /** The member is leaving. */
     abstract void stop();
 }

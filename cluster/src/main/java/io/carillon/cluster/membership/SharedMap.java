@@ -47,12 +47,12 @@ public final class SharedMap extends Shared {
         this.gone = new PartCleanup(name, loop, clock, members, stores, settings.goneMillis());
     }
 
-    /** Tells an entry of this node's part that is new or has changed. Never refused. */
+    /** Publishes a new or changed entry of this node's part. It is never rejected. */
     public void put(String key, byte[] value) {
         writer.put(key, value);
     }
 
-    /** Tells that an entry of this node's part is gone. Never refused. */
+    /** Publishes the removal of an entry of this node's part. It is never rejected. */
     public void remove(String key) {
         writer.remove(key);
     }
@@ -66,12 +66,12 @@ public final class SharedMap extends Shared {
         }
     }
 
-    /** Writes this node's part again; done without being asked after a heal. */
+    /** Writes this node's whole part again. That happens automatically after a merge. */
     public void writeEverything() {
         writer.writeEverything();
     }
 
-    /** True if nothing of this node's part waits to be written. */
+    /** True if no change of this node's part waits to be written. */
     public boolean isWritten() {
         return writer.isIdle();
     }
@@ -86,7 +86,7 @@ public final class SharedMap extends Shared {
         return new SharedMapStats(writer.waiting(), writer.written(), writer.failures(), overflows);
     }
 
-    /** Follows all who are there and begins to write. */
+    /** Starts following all members, and writing this node's part. */
     @Override
     void start() {
         loop.assertInside();

@@ -1,15 +1,14 @@
 package io.carillon.cluster.membership;
 
 /**
- * Bounds of a {@link SharedMap}.
+ * The limits of a {@link SharedMap}.
  *
- * @param batchEntriesMax entries written at once; one batch is on its way at a time
- * @param batchBytesMax bytes of keys and values in it, but for one entry that is larger
- * @param waitingEntriesMax changes that wait to be written; with more of them the whole part is
- *     written again instead
- * @param eventsMax changes of another node that wait for the loop; with more of them its whole part
- *     is read again instead
- * @param goneMillis how long a node has been away when its part is removed
+ * @param batchEntriesMax entries per batch; one batch is in flight at a time
+ * @param batchBytesMax bytes of keys and values at which a batch is full
+ * @param waitingEntriesMax unwritten changes; beyond that, the whole part is written instead
+ * @param eventsMax another node's changes that wait for the loop; beyond that, its whole part is
+ *     read instead
+ * @param goneMillis how long a node must be down before its part is removed
  */
 public record SharedMapSettings(
         int batchEntriesMax,
@@ -18,7 +17,9 @@ public record SharedMapSettings(
         int eventsMax,
         long goneMillis) {
 
-    /** 4,096 entries or 1 MiB a batch, 65,536 changes waiting either way, five minutes. */
+    /**
+     * 4,096 entries or 1 MiB per batch, 65,536 waiting changes in each direction, and five minutes.
+     */
     public static final SharedMapSettings DEFAULT =
             new SharedMapSettings(4_096, 1 << 20, 65_536, 65_536, 300_000);
 

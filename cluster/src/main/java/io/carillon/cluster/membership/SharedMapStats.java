@@ -3,9 +3,9 @@ package io.carillon.cluster.membership;
 /**
  * The counters of a {@link SharedMap}, since it was opened.
  *
- * @param waiting changes of this node's part that wait to be written now
+ * @param waiting changes of this node's part that are currently unwritten
  * @param written entries and removals written
- * @param failures batches that were not written at the first try
- * @param overflows changes of other nodes that found no room; their parts were read again
+ * @param failures writes and sweeps that failed, and were retried
+ * @param overflows changes of other nodes that were dropped, so that their parts were read again
  */
 public record SharedMapStats(int waiting, long written, long failures, long overflows) {}

@@ -10,17 +10,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a member join anew when Hazelcast has begun to move one of its partitions and never ends.
+ * Makes a member rejoin if one of its Hazelcast partition migrations never finishes.
  *
- * <p>Hazelcast 5.7 does not give back the permit of a promotion that fails, as one does that meets
- * an unfinished migration. It then repeats the promotion for ever: the partitions have no owner,
- * and the member merges with no other. On the loop; what it looks at is inner to Hazelcast.
+ * <p>Hazelcast 5.7 does not release the permit of a failed promotion, and a promotion fails if it
+ * meets an unfinished migration. Hazelcast then retries it forever: the partitions have no owner,
+ * and the member does not merge with others. On the loop; it uses Hazelcast's internals.
  */
 final class StuckMigrations {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.membership");
     private static final long LOOK_MILLIS = 1_000;
 
-    /** Looks are counted, not seconds: a process that stood still was not stuck meanwhile. */
+    /**
+     * Counts checks and not seconds, so that a pause of the process does not count as being stuck.
+     */
     private static final int LOOKS_MAX = 8;
 
     private final Loop loop;
@@ -37,7 +39,7 @@ final class StuckMigrations {
         this.partitions = node.partitionService;
     }
 
-    /** Begins to look, until the member has ended. Any thread. */
+    /** Checks periodically until the member stops. Any thread. */
     static void watch(Loop loop, Members members, HazelcastInstance hazelcast) {
         Node node = ((HazelcastInstanceProxy) hazelcast).getOriginal().node;
         loop.offer(new StuckMigrations(loop, members, node)::look);
@@ -58,12 +60,14 @@ final class StuckMigrations {
         }
     }
 
-    /** In a majority a migration may wait for another node, so only promotions count there. */
+    /**
+     * With a quorum, a migration may legitimately wait for another node, so only promotions count.
+     */
     private boolean isMoving() {
         return isPromoting() || (!members.hasMajority() && partitions.hasOnGoingMigrationLocal());
     }
 
-    /** There is no way to see the permit but to take it. Who finds it taken tries again. */
+    /** The permit can only be tested by acquiring it. Hazelcast retries if it finds it taken. */
     private boolean isPromoting() {
         MigrationManager migrations = partitions.getMigrationManager();
         if (!migrations.acquirePromotionPermit()) {
@@ -73,7 +77,7 @@ final class StuckMigrations {
         return false;
     }
 
-    /** Hazelcast's own merge forgets all about the partitions, except the permit. Blocks. */
+    /** Hazelcast's merge resets all partition state except the permit. Blocks. */
     private void rejoin() {
         LOG.warn(
                 "a Hazelcast partition migration is stuck; this node is leaving and rejoining the cluster to"
@@ -86,7 +90,7 @@ final class StuckMigrations {
         }
     }
 
-    /** With whomever it finds. A merge would start a member again that has ended. */
+    /** Merges with any cluster that it finds. A merge would restart a member that has stopped. */
     private void merge() {
         if (node.isRunning()) {
             node.getClusterService().merge(null);

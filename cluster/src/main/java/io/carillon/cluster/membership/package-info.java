@@ -1,12 +1,11 @@
 /**
- * Who is in the cluster, whether those are a majority, and the maps that all nodes share. The only
- * package that knows Hazelcast; nothing of it shows outside.
+ * The cluster's members, its quorum, and the maps that all nodes share. Only this package uses
+ * Hazelcast, and it exposes none of its types.
  *
- * <p>{@link io.carillon.cluster.membership.ClusterMember} joins and leaves; {@link
- * io.carillon.cluster.membership.Members} tells who is there; in a {@link
- * io.carillon.cluster.membership.SharedMap} each node writes a part of its own and follows the
- * others', in a {@link io.carillon.cluster.membership.LookupMap} it looks single entries of them
- * up.
+ * <p>{@link io.carillon.cluster.membership.ClusterMember} joins and leaves, and {@link
+ * io.carillon.cluster.membership.Members} lists the members. In a {@link
+ * io.carillon.cluster.membership.SharedMap} each node writes its own part and follows the others'.
+ * In a {@link io.carillon.cluster.membership.LookupMap} it looks up single entries of theirs.
  */
 @NullMarked
 package io.carillon.cluster.membership;

@@ -4,11 +4,11 @@ import io.carillon.cluster.membership.HostPort;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 
-/** Looks up names of hosts, which may block: so not on the loop that asks. */
+/** Resolves host names. That may block, so it happens off the caller's loop. */
 @FunctionalInterface
 public interface HostResolver {
 
-    /** On a thread of its own each time. */
+    /** Uses a new virtual thread for each look-up. */
     HostResolver SYSTEM =
             (address, found) ->
                     Thread.ofVirtual()
@@ -22,8 +22,8 @@ public interface HostResolver {
     /**
      * Returns at once.
      *
-     * @param found called on any thread, perhaps before the call returns; the address is unresolved
-     *     if there is no such host
+     * @param found called on any thread, perhaps before this returns; the address is unresolved if
+     *     the host is unknown
      */
     void find(HostPort address, Consumer<InetSocketAddress> found);
 }

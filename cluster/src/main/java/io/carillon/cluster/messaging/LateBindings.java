@@ -4,7 +4,7 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.replication.raft.group.LeaderListener;
 import io.carillon.cluster.replication.raft.group.RaftTransport;
 
-/** Stands in for a {@code ClusterCore} towards the log and the links, which are made before it. */
+/** Stands in for the {@code ClusterCore} in the log and the links, which are created before it. */
 public final class LateBindings {
     private final Lanes lanes;
     private final ReplicaEvents replicas = new ReplicaEvents();
@@ -13,12 +13,12 @@ public final class LateBindings {
         this.lanes = new Lanes(self, dataLanes);
     }
 
-    /** For the log: sends nothing before the core is there. */
+    /** The log's transport, which sends nothing until the core exists. */
     public RaftTransport transport() {
         return lanes;
     }
 
-    /** For the log. */
+    /** The log's listener. */
     public LeaderListener leaders() {
         return replicas;
     }

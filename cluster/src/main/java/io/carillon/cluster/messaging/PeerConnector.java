@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Links to the other members: opened and given up as they come and go. While there is no connection
- * to one its name is looked up again and again: name services learn of a node after its start, and
- * may tell where it was before. On the cluster loop.
+ * Opens and abandons links as members join and leave. While a link is down, its host name is
+ * resolved repeatedly, because DNS may lack a new node or still have its old address. On the
+ * cluster loop.
  */
 public final class PeerConnector implements MembersListener {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
@@ -31,7 +31,7 @@ public final class PeerConnector implements MembersListener {
 
     private final Map<NodeId, Search> searches = new HashMap<>();
 
-    /** Of one stay of a node as a member. */
+    /** The look-ups for a node, from when it joins until it leaves. */
     private static final class Search {
         private final Peer peer;
         private boolean toldUnknown;
@@ -100,8 +100,8 @@ public final class PeerConnector implements MembersListener {
     }
 
     /**
-     * Finds out whether the process of a node has ended; answers on the loop, once or, if its host
-     * does not tell, never.
+     * Checks whether a node's process has exited. The callback runs once on the loop, or never if
+     * the host name cannot be resolved.
      */
     public void probeProcessEnded(Peer peer, Consumer<Boolean> answer) {
         probe(peer, REPROBE_MILLIS_MIN, answer);

@@ -24,15 +24,15 @@ import org.slf4j.LoggerFactory;
 public final class PeerMessageDispatcher implements PeerHandler, PeerListener {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
 
-    /** Takes the bodies of one kind; a body is valid during the call only. */
+    /** Handles the messages of one kind. A body is valid only during the call. */
     public interface Taker extends BiConsumer<NodeId, ByteBuffer> {}
 
-    /** The same, for who asks by which start of the node it was sent. */
+    /** A {@link Taker} that also gets the incarnation of the sender. */
     public interface StartTaker {
         void accept(NodeId from, Incarnation start, ByteBuffer body);
     }
 
-    /** Answers questions of other nodes. */
+    /** Responds to the requests of other nodes. */
     public interface Answerer extends BiConsumer<NodeId, Message.Asked> {}
 
     private final @Nullable StartTaker[] takers = new @Nullable StartTaker[PeerMessageType.COUNT];
@@ -53,15 +53,15 @@ public final class PeerMessageDispatcher implements PeerHandler, PeerListener {
     }
 
     /**
-     * The same, but only what comes of a member, by the start that is one: who is not yet, or not
-     * any more, hears {@link PeerMessageType#MET} once it is, and tells it again.
+     * Like {@link #on}, but drops messages unless the sender's incarnation is a member. A node gets
+     * {@link PeerMessageType#MET} when it becomes one, and then repeats its messages.
      */
     public void onMember(byte kind, Taker taker) {
         on(kind, taker);
         ofMembers[kind] = true;
     }
 
-    /** Who is a member, and by which start. */
+    /** Sets the test for whether a node's incarnation is a member. */
     public void members(BiPredicate<NodeId, Incarnation> are) {
         members = are;
     }
@@ -82,7 +82,7 @@ public final class PeerMessageDispatcher implements PeerHandler, PeerListener {
         down.add(listener);
     }
 
-    /** All parts are there. */
+    /** Releases the events that were held back. Call it once all handlers are registered. */
     public void open() {
         open = true;
         List<Runnable> waiting = early;
@@ -105,13 +105,13 @@ public final class PeerMessageDispatcher implements PeerHandler, PeerListener {
         whenOpen(() -> down.forEach(each -> each.accept(peer)));
     }
 
-    /** What a node that is gone did not take: whoever sent it hears that the node is gone. */
+    /** Needs no action, because the senders are notified separately that the node has gone. */
     @Override
     public void returned(NodeId peer, List<ReliableMessage> messages) {
         LOG.debug("{} messages for {} were rejected by the link", messages.size(), peer);
     }
 
-    /** The rest of a body, to keep. */
+    /** Copies the remaining bytes of a body. */
     public static byte[] copy(ByteBuffer body) {
         byte[] bytes = new byte[body.remaining()];
         body.get(bytes);

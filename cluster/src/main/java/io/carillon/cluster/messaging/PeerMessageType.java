@@ -1,32 +1,37 @@
 package io.carillon.cluster.messaging;
 
-/** The type of a message between nodes: its first byte on the link. Numbers are for ever. */
+/**
+ * The type of a message between nodes, which is its first byte on the link. Never reuse a number.
+ */
 public final class PeerMessageType {
-    /** A frame of a shard's log; may be lost. */
+    /** A frame of a shard's Raft log; lossy. */
     public static final byte LOG = 1;
 
-    /** What is wanted where; kept. */
+    /** Route announcements; reliable. */
     public static final byte ROUTES = 2;
 
-    /** Who leads a shard; kept. */
+    /** The leaders of shards; reliable. */
     public static final byte LEADERS = 3;
 
-    /** Publications and sessions; kept, but for QoS 0. */
+    /** Publications and sessions; reliable, except for QoS 0. */
     public static final byte TRAFFIC = 4;
 
-    /** How far the founding of the cluster is; may be lost. */
+    /** The progress of the cluster's bootstrap; lossy. */
     public static final byte FOUNDING = 5;
 
-    /** A question of {@link #TRAFFIC}. */
+    /** A request that belongs to {@link #TRAFFIC}. */
     public static final byte QUESTION = 6;
 
-    /** The node is about to stop, and to lead nothing any more; kept. */
+    /** The node is about to stop, and must get no more leaderships; reliable. */
     public static final byte LEAVING = 7;
 
-    /** The node has made its link anew: what came before, it will not answer any more; kept. */
+    /** The node has recreated its link, and will not respond to earlier messages; reliable. */
     public static final byte MET = 8;
 
-    /** Whether the node leaves, and which it says are gone for good; may be lost. */
+    /**
+     * Whether the node is being decommissioned, and which nodes it reports as lost permanently;
+     * lossy.
+     */
     public static final byte INTENTION = 9;
 
     /**
@@ -35,10 +40,10 @@ public final class PeerMessageType {
      */
     public static final byte DONE = 10;
 
-    /** A question of the admin API. */
+    /** A request of the admin API. */
     public static final byte ADMIN = 11;
 
-    /** Whether the node's disk is nearly full; kept. */
+    /** Whether the node's disk is nearly full; reliable. */
     public static final byte DISK = 12;
 
     /**
@@ -88,7 +93,7 @@ public final class PeerMessageType {
     /** The node has agreed on a view without the receiver, which supports feature level 4; kept. */
     public static final byte EXCLUDED = 28;
 
-    /** Kinds that this release knows are below. */
+    /** All types that this release knows are below this number. */
     static final int COUNT = 29;
 
     private PeerMessageType() {}

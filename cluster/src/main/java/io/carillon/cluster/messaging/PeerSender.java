@@ -20,7 +20,9 @@ public final class PeerSender implements PeerStreams {
     private Consumer<NodeId> closeBatch = _ -> {};
     private Runnable closeBatches = () -> {};
 
-    /** Set once, before anything is sent: the links need to be told who takes what comes. */
+    /**
+     * Set once, before anything is sent. The links are created later, as they need their handler.
+     */
     private volatile @Nullable LinkTable links;
 
     private @Nullable Loop loop;
@@ -46,12 +48,12 @@ public final class PeerSender implements PeerStreams {
         return self;
     }
 
-    /** Whether it is a member of the cluster now, reached or not. */
+    /** Whether the node is a member now, reachable or not. */
     public boolean isThere(NodeId node) {
         return link(node) != null;
     }
 
-    /** Who has left and may not know it. */
+    /** Sets the test for nodes that have left the cluster, but may not know that yet. */
     void leaving(Predicate<NodeId> are) {
         leaving = are;
     }
@@ -83,12 +85,12 @@ public final class PeerSender implements PeerStreams {
         return offer(peer, Delivery.KEPT, PeerMessageType.ROUTES, message);
     }
 
-    /** Tells all nodes that are there. */
+    /** Sends the message to all other members. */
     public void tellAll(Delivery delivery, byte kind, byte[] body) {
         others().forEach(node -> offer(node, delivery, kind, body));
     }
 
-    /** The other nodes that are there. */
+    /** The other members. */
     public Set<NodeId> others() {
         LinkTable opened = links;
         return opened == null ? Set.of() : opened.peers();

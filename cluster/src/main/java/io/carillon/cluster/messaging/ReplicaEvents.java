@@ -19,9 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Carries what this node's replicas know of their leaders from the shards' loops to the announcer.
- */
+/** Forwards the leader changes that this node's replicas see from their loops to the announcer. */
 public final class ReplicaEvents implements LeaderListener {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
 
@@ -31,18 +29,21 @@ public final class ReplicaEvents implements LeaderListener {
     private @Nullable LeadershipAnnouncer announcer;
     private BiConsumer<ShardId, GroupConfiguration> slot = (_, _) -> {};
 
-    /** Before any shard is opened. */
+    /** Call it before any shard is opened. */
     public void tell(Loop clusterLoop, LeadershipAnnouncer to) {
         loop = clusterLoop;
         announcer = to;
     }
 
-    /** Who opens replicas that this node is to have from now on. On the cluster loop. */
+    /**
+     * Sets the callback that opens replicas which are newly assigned to this node. On the cluster
+     * loop.
+     */
     public void onAssigned(BiConsumer<ShardId, GroupConfiguration> opens) {
         slot = opens;
     }
 
-    /** Times that a replica of this node became the leader of its shard. Any thread. */
+    /** How often a replica of this node has become its shard's leader. Any thread. */
     public long electionsWon() {
         return electionsWon.sum();
     }
@@ -77,7 +78,7 @@ public final class ReplicaEvents implements LeaderListener {
         Loop to = loop;
         LeadershipAnnouncer crier = announcer;
         if (to != null && crier != null) {
-            to.offer(() -> news.accept(crier)); // dropped where the links have stopped
+            to.offer(() -> news.accept(crier)); // dropped if the cluster loop has stopped
         }
     }
 }

@@ -3,9 +3,9 @@ package io.carillon.cluster.link.frame;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The result of a call.
+ * The response to a call.
  *
- * @param ok whether the body is the result; else it is the reason of the refusal
+ * @param ok true if the body is the result, false if it is the reason for a rejection
  */
 public record Answer(long id, boolean ok, byte[] body) {
     public static Answer refusal(long id, String reason) {

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Answers in one frame: each the number of its call, whether it is a result, length and body. */
+/** A frame of responses. Each has its call's number, a success flag, a length and a body. */
 public final class AnswersFrame implements Frame {
     private static final int ANSWER_BYTES = Long.BYTES + 1 + Integer.BYTES;
 
@@ -40,9 +40,9 @@ public final class AnswersFrame implements Frame {
     }
 
     /**
-     * Reads a frame whose type byte is read already.
+     * Reads a frame whose type byte has been read.
      *
-     * @throws FrameDamaged if it makes no sense
+     * @throws FrameDamaged if it is malformed
      */
     public static List<Answer> read(ByteBuffer in) throws FrameDamaged {
         List<Answer> answers = new ArrayList<>();

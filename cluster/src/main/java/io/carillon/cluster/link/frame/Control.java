@@ -6,58 +6,57 @@ import io.carillon.cluster.NodeId;
 public sealed interface Control {
 
     /**
-     * The first frame of whoever dialled. Its layout stays as it is in all versions; they may only
-     * append to it.
+     * The first frame from the dialing node. Later versions may only append to its layout.
      *
-     * @param expects the node that is meant to be at the address
-     * @param series grows when the sender begins to count its kept messages anew
-     * @param attempt grows with each dialling: of two connections the later one is the live one
+     * @param expects the node that the sender expects at this address
+     * @param series increases when the sender restarts the numbering of its reliable messages
+     * @param attempt increases with each dial, so that the newer of two connections wins
      */
     record Hello(Versions versions, LinkIdentity from, NodeId expects, long series, long attempt)
             implements Control {}
 
     /**
-     * The answer to a hello that is accepted.
+     * Accepts a hello.
      *
-     * @param received the number of the last kept message that has come, 0 if none
-     * @param done the number of the last one that the handler is done with
+     * @param received the number of the last reliable message that has arrived, or 0
+     * @param done the number of the last one that the handler has finished
      */
     record Welcome(int version, LinkIdentity from, long received, long done) implements Control {}
 
-    /** The answer to a hello, or to a welcome, that is not accepted. The last frame. */
+    /** Rejects a hello or a welcome. It is the connection's last frame. */
     record Refusal(Reason reason, String text) implements Control {}
 
     /**
-     * Acknowledges what the handler is done with, cumulatively; also the heartbeat of whoever was
-     * dialled.
+     * Cumulatively acknowledges the messages that the handler has finished. It is also the
+     * heartbeat of the accepting node.
      */
     record Ack(long done) implements Control {}
 
     /**
-     * The heartbeat of whoever dialled.
+     * The heartbeat of the dialing node.
      *
-     * @param saidMillis by the clock of the sender; comes back as it is
+     * @param saidMillis the send time by the sender's clock, which the response repeats
      * @param word see {@code HeartbeatPayload}
      */
     record Beat(long saidMillis, long word) implements Control {}
 
-    /** The answer to a beat to which the receiver agrees. */
+    /** The response to a heartbeat whose payload the receiver agrees to. */
     record Agreed(long saidMillis, long word) implements Control {}
 
-    /** A reason why two nodes do not talk, with its code in frames. */
+    /** Why a handshake is rejected, with its code on the wire. */
     enum Reason {
-        /** One that this version does not know. */
+        /** A reason that this version does not know. */
         OTHER(0),
         VERSION(1),
         CLUSTER(2),
         SHARDS(3),
-        /** Two nodes have one name. */
+        /** Two nodes have the same name. */
         NAME(4),
-        /** Another node is at the address. */
+        /** A different node listens at the address. */
         ADDRESS(5),
-        /** An earlier start of the node, or a copy of its disk. */
+        /** The peer is an earlier incarnation of the node, or runs on a copy of its disk. */
         START(6),
-        /** A connection that a later one has replaced. */
+        /** A newer connection has replaced this one. */
         STALE(7);
 
         private final int code;

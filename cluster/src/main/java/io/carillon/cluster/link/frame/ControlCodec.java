@@ -18,7 +18,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 
-/** Control frames and their bytes. Strings are two bytes of length and modified UTF-8. */
+/** Encodes and decodes control frames. A string is a two-byte length and modified UTF-8. */
 public final class ControlCodec {
     private static final int TEXT_CHARS_MAX = 4_000;
 
@@ -53,15 +53,15 @@ public final class ControlCodec {
                         writeBeat(FrameType.AGREED, saidMillis, word, out);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // memory does not fail; an overlong string does
+            throw new UncheckedIOException(e); // only possible for a string that is too long
         }
         return new EncodedFrame(bytes.toByteArray());
     }
 
     /**
-     * Reads a frame that is none of messages or answers.
+     * Decodes a control frame.
      *
-     * @throws FrameDamaged if it makes no sense
+     * @throws FrameDamaged if it is malformed
      */
     public static Control decode(ByteBuffer frame) throws FrameDamaged {
         byte[] bytes = new byte[frame.remaining()];

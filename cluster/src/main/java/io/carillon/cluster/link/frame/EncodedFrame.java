@@ -3,7 +3,7 @@ package io.carillon.cluster.link.frame;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** A small frame, encoded already. */
+/** A small frame that is already encoded. */
 record EncodedFrame(byte[] bytes) implements Frame {
     @Override
     public int lengthBytes() {

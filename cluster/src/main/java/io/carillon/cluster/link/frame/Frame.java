@@ -7,6 +7,6 @@ import java.io.OutputStream;
 public interface Frame {
     int lengthBytes();
 
-    /** Writes exactly that many bytes; can be called again. */
+    /** Writes exactly {@link #lengthBytes} bytes. It may be called repeatedly. */
     void writeTo(OutputStream out) throws IOException;
 }

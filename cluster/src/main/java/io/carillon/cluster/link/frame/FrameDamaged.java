@@ -1,6 +1,6 @@
 package io.carillon.cluster.link.frame;
 
-/** A frame that makes no sense: the wire is closed. No stack trace. */
+/** Thrown for a malformed frame, which closes the connection. It has no stack trace. */
 public final class FrameDamaged extends Exception {
     private static final long serialVersionUID = 1L;
 

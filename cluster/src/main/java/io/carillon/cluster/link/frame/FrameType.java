@@ -7,13 +7,15 @@ public final class FrameType {
     static final byte REFUSAL = 3;
     static final byte ACK = 4;
 
-    /** Messages of whoever dialled; see {@code MessagesFrame}. */
+    /** Messages from the dialing node; see {@code MessagesFrame}. */
     public static final byte MESSAGES = 5;
 
-    /** Answers of whoever was dialled; see {@link AnswersFrame}. */
+    /** Responses from the accepting node; see {@link AnswersFrame}. */
     public static final byte ANSWERS = 6;
 
-    /** The heartbeat of whoever dialled, and the answer of who agrees to what it says. */
+    /**
+     * The dialing node's heartbeat. The accepting node responds with {@link #AGREED} if it agrees.
+     */
     static final byte BEAT = 7;
 
     static final byte AGREED = 8;

@@ -5,14 +5,14 @@ import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 
 /**
- * The identity that a node shows its peers.
+ * The identity that a node presents to its peers.
  *
- * @param cluster the name of the cluster; peers have the same
- * @param shards how many shards the cluster has; peers have as many
+ * @param cluster the cluster's name, which peers must share
+ * @param shards the cluster's number of shards, which peers must share
  */
 public record LinkIdentity(NodeId node, String cluster, int shards, Incarnation incarnation) {
 
-    /** The node's data directory, to which its name is tied. */
+    /** Identifies the node's data directory, to which its name is tied. */
     public DiskId disk() {
         return incarnation.disk();
     }

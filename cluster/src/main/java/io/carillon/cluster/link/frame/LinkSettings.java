@@ -29,10 +29,10 @@ public record LinkSettings(
     /** In a silence of the longest kind there are at least so many heartbeats. */
     public static final int BEATS_PER_SILENCE = 6;
 
-    /** A frame of messages or answers takes nothing more from there on. */
+    /** No further message or response is added to a frame of this size. */
     public static final int FRAME_BYTES = 64 << 10;
 
-    /** What a message costs besides its body. */
+    /** What a message counts against the limits, besides its body. */
     public static final int MESSAGE_OVERHEAD_BYTES = 64;
 
     private static final long BEAT_MILLIS_MAX = 250;
@@ -71,7 +71,7 @@ public record LinkSettings(
         atLeast("silenceMillisMax", silenceMillisMax, 10 * BEATS_PER_SILENCE);
     }
 
-    /** The largest frame: one that was nearly full before the largest body came. */
+    /** The largest frame: a nearly full one, to which the largest body is added. */
     public int frameBytesMax() {
         return bodyBytesMax + 2 * FRAME_BYTES;
     }

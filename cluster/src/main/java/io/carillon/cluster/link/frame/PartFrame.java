@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of a frame that is too large to go at once: how long the whole is, then the part. All
- * parts of one frame come one after the other; only other frames' control goes between them.
+ * A part of a frame that is too large to send at once: the length of the whole frame, then the
+ * part's bytes. The parts of two frames never interleave, but small frames may pass between them.
  */
 public record PartFrame(Frame whole, int from, int to) implements Frame {
     private static final int HEADER_BYTES = 1 + Integer.BYTES;
@@ -27,7 +27,7 @@ public record PartFrame(Frame whole, int from, int to) implements Frame {
         whole.writeTo(new Window(out, from, to));
     }
 
-    /** Lets through what is written between two places. */
+    /** Forwards only the bytes that are written between two positions. */
     private static final class Window extends OutputStream {
         private final OutputStream out;
         private final int from;
@@ -59,15 +59,17 @@ public record PartFrame(Frame whole, int from, int to) implements Frame {
         }
     }
 
-    /** Cuts what one connection sends. On the links' loop. */
+    /** Splits the large frames of one connection into parts. On the links' loop. */
     public static final class Cutter {
-        /** What is longer goes in parts of that length: a heartbeat waits for one at most. */
+        /**
+         * Longer frames are split into parts of this size, so a heartbeat waits for at most one.
+         */
         public static final int PART_BYTES = 1 << 20;
 
         private @Nullable Frame whole;
         private int at;
 
-        /** The next part of what was begun, or null. */
+        /** The next part of the current frame, or null. */
         public @Nullable Frame next() {
             Frame begun = whole;
             if (begun == null) {
@@ -82,7 +84,7 @@ public record PartFrame(Frame whole, int from, int to) implements Frame {
             return part;
         }
 
-        /** Takes a frame; returns it, or its first part. */
+        /** Returns the frame itself if it is small, and otherwise its first part. */
         public Frame begin(Frame frame) {
             if (frame.lengthBytes() <= PART_BYTES) {
                 return frame;
@@ -94,7 +96,7 @@ public record PartFrame(Frame whole, int from, int to) implements Frame {
         }
     }
 
-    /** Joins what comes over one connection. On the links' loop. */
+    /** Reassembles the parts that arrive on one connection. On the links' loop. */
     public static final class Joiner {
         private final int bytesMax;
         private @Nullable ByteBuffer open;
@@ -107,9 +109,10 @@ public record PartFrame(Frame whole, int from, int to) implements Frame {
         }
 
         /**
-         * Takes a frame; returns the whole one that it is or completes, or null if more is to come.
+         * Returns the frame itself or the frame that this part completes, or null if parts are
+         * missing.
          *
-         * @throws FrameDamaged if it makes no sense
+         * @throws FrameDamaged if the part is malformed
          */
         public @Nullable ByteBuffer join(ByteBuffer frame) throws FrameDamaged {
             if (!frame.hasRemaining() || frame.get(frame.position()) != FrameType.PART) {

@@ -6,13 +6,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to a peer: carries frames both ways, each way in order and whole, until it breaks.
- * It has few frames in memory: nothing comes in that was not asked for, and whoever sends looks at
- * {@link #isReady} first. All calls and callbacks on the links' loop.
+ * One connection to a peer. It carries whole frames in order, in both directions, until it breaks.
+ * It buffers few frames: one is received only after {@link #request}, and senders check {@link
+ * #isReady} first. All calls and callbacks are on the links' loop.
  */
 public interface PeerConnection {
 
-    /** Listens to a connection that is of no use any more. */
+    /** Ignores all events; for a connection that has been abandoned. */
     Listener NOBODY =
             new Listener() {
                 @Override
@@ -26,51 +26,52 @@ public interface PeerConnection {
             };
 
     /**
-     * Whether a frame would be on its way soon; {@link Listener#ready} tells when it turns true.
+     * Whether a frame would be sent promptly. {@link Listener#ready} reports when that becomes
+     * true.
      */
     boolean isReady();
 
     void send(Frame frame);
 
-    /** Allows one more frame to come in. */
+    /** Allows one more frame to be received. */
     void request();
 
-    /**
-     * Ends the connection, with a last frame if there is something to tell. There is no callback
-     * afterwards.
-     */
+    /** Closes the connection, after an optional last frame. No callback follows. */
     void close(@Nullable Frame last);
 
-    /** Whoever opened it has shown who it is: it is no stranger to this node any more. */
+    /**
+     * The dialing peer has identified itself, so limits on unidentified connections no longer
+     * apply.
+     */
     default void known() {}
 
     /** The other end's address, for logs. */
     String remote();
 
-    /** The one who uses a connection. */
+    /** Receives the events of a connection. */
     interface Listener {
-        /** A frame has come; its bytes are the listener's. */
+        /** A frame has arrived. The listener may keep its bytes. */
         void received(ByteBuffer frame);
 
-        /** The wire takes frames again. */
+        /** The connection accepts frames again. */
         void ready();
 
-        /** The wire is broken; the reason is for logs. */
+        /** The connection has broken. The reason is for logs. */
         void closed(String reason);
     }
 
-    /** Makes connections. */
+    /** Opens connections. */
     interface Dialer {
         /**
-         * Begins to connect. Never throws and never blocks; there is no callback before it has
-         * returned. Frames sent at once go out when the connection stands.
+         * Starts connecting. It never throws or blocks, and no callback occurs before it returns.
+         * Frames that are sent right away leave once the connection is established.
          */
         PeerConnection dial(InetSocketAddress address, Listener listener);
 
         /**
-         * Tells whether the process that was at the address has ended: its host says that nobody
-         * listens there. No host says so that is cut off, or of a process that stands still; false
-         * also if nothing is known in time. Never blocks.
+         * Reports true if the process at the address has exited, which its host shows by refusing
+         * the connection. An unreachable host, a paused process and a timeout all yield false.
+         * Never blocks.
          */
         void probeProcessEnded(InetSocketAddress address, Consumer<Boolean> told);
     }

@@ -2,7 +2,7 @@ package io.carillon.cluster.link.frame;
 
 import java.util.OptionalInt;
 
-/** The versions of the protocol that a node speaks. Two nodes use the highest that both do. */
+/** The protocol versions that a node supports. Two nodes use the highest that they share. */
 public record Versions(int min, int max) {
     /** The minimum is the version of the previous release. */
     public static final Versions OURS = new Versions(8, 9);

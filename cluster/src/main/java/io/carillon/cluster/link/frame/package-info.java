@@ -1,4 +1,4 @@
-/** The frames of a link and their bytes, and the connection that carries them. */
+/** The frames of a link, their encoding, and the connection that carries them. */
 @NullMarked
 package io.carillon.cluster.link.frame;
 

@@ -11,7 +11,7 @@ import java.net.SocketAddress;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The end of a stream that a peer has opened. */
+/** The server's end of a gRPC stream that a peer has opened. */
 final class AcceptedStream implements PeerConnection {
     private final ServerCall<Frame, Frame> call;
     private final Consumer<SocketAddress> known;
@@ -24,9 +24,9 @@ final class AcceptedStream implements PeerConnection {
     }
 
     /**
-     * Takes a stream that has just begun; returns what gRPC is to tell.
+     * Accepts a new stream, and returns the listener for its gRPC events.
      *
-     * @param known told the address of the peer once it has shown who it is
+     * @param known gets the peer's address once the peer has identified itself
      */
     static ServerCall.Listener<Frame> take(
             ServerCall<Frame, Frame> call, PeerLinks links, Consumer<SocketAddress> known) {

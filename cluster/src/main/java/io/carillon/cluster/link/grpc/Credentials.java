@@ -26,7 +26,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** The TLS credentials of both ends of a connection: not at all, or by certificates from files. */
+/** The TLS credentials of incoming and outgoing links, read from files; or none, for plaintext. */
 final class Credentials {
     private final Optional<LinkTls> tls;
     private final AdvancedTlsX509KeyManager keys = new AdvancedTlsX509KeyManager();
@@ -37,7 +37,7 @@ final class Credentials {
     /**
      * Reads the files.
      *
-     * @throws LinkException if one is missing or no good
+     * @throws LinkException if one is missing or invalid
      */
     Credentials(Optional<LinkTls> tls) throws LinkException {
         this.tls = tls;

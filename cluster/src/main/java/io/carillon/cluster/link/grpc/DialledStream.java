@@ -11,9 +11,9 @@ import io.grpc.Status;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The end of a stream that opened it, on a channel of its own. */
+/** The client's end of a gRPC stream, which has a channel of its own. */
 final class DialledStream implements PeerConnection {
-    /** So much may wait in gRPC before the wire is not ready: enough to fill a socket's buffer. */
+    /** The stream is not ready while gRPC buffers this much, which suffices to fill a socket. */
     private static final int UNWRITTEN_BYTES = 256 << 10;
 
     private static final long LINGER_MILLIS = 1_000;
@@ -89,8 +89,7 @@ final class DialledStream implements PeerConnection {
         }
         closed = true;
         end.listenNoMore();
-        // Frames that nobody asks for would stay in gRPC's buffers once the peer has ended the
-        // call.
+        // Unrequested frames would stay in gRPC's buffers after the peer has ended the call.
         call.request(Integer.MAX_VALUE);
         if (last == null) {
             channel.shutdownNow();

@@ -10,7 +10,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** A frame that gRPC lets write itself into its own buffers: each body is copied once. */
+/** Lets gRPC write a frame directly into its buffers, so that each body is copied only once. */
 final class FrameStream extends InputStream implements Drainable, KnownLength {
     private @Nullable Frame frame;
     private @Nullable InputStream copy;

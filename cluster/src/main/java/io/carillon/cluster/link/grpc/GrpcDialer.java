@@ -10,7 +10,7 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.util.function.Consumer;
 
-/** Opens connections: for each a channel with one connection and one stream, which end together. */
+/** Opens connections. Each is a gRPC channel with one socket and one stream, which end together. */
 final class GrpcDialer implements PeerConnection.Dialer {
     /** Below the kernel's shortest connect timeout, which is a {@link ConnectException} too. */
     private static final int PROBE_TIMEOUT_MILLIS = 1_000;

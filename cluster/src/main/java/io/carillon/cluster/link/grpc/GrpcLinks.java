@@ -35,7 +35,7 @@ import java.util.function.Consumer;
  * channel to each peer.
  */
 public final class GrpcLinks implements AutoCloseable {
-    /** What a connection may have on its way to a reader that does not read. */
+    /** How much a peer may send on a connection whose reader has paused. */
     static final int FLOW_CONTROL_BYTES = 1 << 20;
 
     static final long HANDSHAKE_SECONDS = 10;
@@ -192,7 +192,7 @@ public final class GrpcLinks implements AutoCloseable {
         return links().loop();
     }
 
-    /** Where peers can dial this node. */
+    /** The address on which this node accepts links. */
     public InetSocketAddress address() {
         return (InetSocketAddress) server.getListenSockets().getFirst();
     }

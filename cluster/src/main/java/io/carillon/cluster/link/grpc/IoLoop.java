@@ -75,15 +75,15 @@ record IoLoop(
     }
 
     EventLoop loop() {
-        return group.next(); // there is one
+        return group.next(); // the group has only one
     }
 
-    /** A socket to listen at, which is not bound yet. */
+    /** Creates a listening socket that is not bound yet. */
     ServerChannel newServerChannel() {
         return serverChannels.newChannel();
     }
 
-    /** Ends it once its tasks are done; gives up after five seconds. */
+    /** Stops the thread once its tasks are done, and waits at most five seconds for that. */
     void stop() {
         group.shutdownGracefully(0, STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .awaitUninterruptibly(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);

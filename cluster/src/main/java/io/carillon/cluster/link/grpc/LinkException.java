@@ -1,6 +1,6 @@
 package io.carillon.cluster.link.grpc;
 
-/** Links that cannot be started; the message says why, and what to do. */
+/** Thrown if links cannot be started. The message gives the cause and the next step. */
 public final class LinkException extends Exception {
     private static final long serialVersionUID = 1L;
 

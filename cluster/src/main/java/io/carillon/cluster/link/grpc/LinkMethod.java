@@ -26,7 +26,7 @@ final class LinkMethod {
 
     private LinkMethod() {}
 
-    /** Frames have their own form: gRPC carries them as they are. */
+    /** Frames have their own encoding, so gRPC carries their bytes unchanged. */
     private static final class Frames implements MethodDescriptor.Marshaller<Frame> {
         @Override
         public InputStream stream(Frame frame) {

@@ -25,9 +25,9 @@ public record LinkTls(
         boolean allowsPlaintext,
         boolean allowsExpiredCa) {
 
-    /** Knows the forms that such files have. Blocks, and fails with the file's name and a cause. */
+    /** Parses certificate and key files. It blocks, and its errors name the file and the cause. */
     public interface Reader {
-        /** The key, with the chain of its certificate in order. */
+        /** The private key, with its certificate chain in order. */
         PrivateKeyEntry identity(Path certificate, Path privateKey) throws IOException;
 
         X509Certificate[] authorities(Path file) throws IOException;

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 
-/** A frame as it came in. */
+/** The bytes of a received frame. */
 record ReceivedFrame(byte[] bytes) implements Frame {
     ByteBuffer buffer() {
         return ByteBuffer.wrap(bytes);

@@ -7,9 +7,9 @@ import io.grpc.Status;
 import javax.net.ssl.SSLException;
 
 /**
- * Handles gRPC's events for either end of a stream: pass it on, on the loop, until this end has
- * closed. That the stream has ended is told from a task of its own, since gRPC may say so in the
- * middle of a call to it.
+ * Forwards gRPC's events for either end of a stream to its listener, on the loop, until this end
+ * closes. The end of the stream is reported in a separate task, because gRPC may signal it in the
+ * middle of a call from the listener.
  */
 final class StreamEnd {
     private final Loop loop;
@@ -36,7 +36,7 @@ final class StreamEnd {
     }
 
     void ended(String reason) {
-        loop.offer(() -> listener.closed(reason)); // where it has stopped nobody listens
+        loop.offer(() -> listener.closed(reason)); // if the loop has stopped, no listener is left
     }
 
     void listenNoMore() {
@@ -57,7 +57,7 @@ final class StreamEnd {
         return innermost(cause);
     }
 
-    /** The innermost cause says most: "Connection refused", say. */
+    /** The innermost cause is the most specific, such as "Connection refused". */
     static String innermost(Throwable thrown) {
         Throwable cause = thrown;
         while (cause.getCause() != null) {

@@ -10,16 +10,15 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes on gRPC's log of connections that failed before they stood: a wrong certificate, or
- * somebody who speaks another protocol. It would print a stack trace for each; this says it in a
- * line, now and then.
+ * Logs connections that failed during setup, for example because of a wrong certificate or another
+ * protocol. gRPC would print a stack trace for each; this logs one rate-limited line.
  */
 final class TransportLog extends Handler {
     private static final org.slf4j.Logger LOG =
             LoggerFactory.getLogger("io.carillon.cluster.link.grpc");
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Kept here: loggers that nobody holds are forgotten, and their handlers with them. */
+    /** A strong reference, or the logger would be collected together with its handler. */
     private static final Logger SOURCE =
             Logger.getLogger("io.grpc.netty.NettyServerTransport.connections");
 
@@ -29,7 +28,7 @@ final class TransportLog extends Handler {
 
     TransportLog() {}
 
-    /** Once for the process. */
+    /** Only the first call in a process has an effect. */
     static synchronized void install() {
         if (SOURCE.getUseParentHandlers()) {
             SOURCE.setUseParentHandlers(false);

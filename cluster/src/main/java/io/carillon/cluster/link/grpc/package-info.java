@@ -1,6 +1,6 @@
 /**
- * Links over gRPC: a stream per wire, frames as they are, on one event loop for the whole node. The
- * only importer of gRPC. Begin with {@link io.carillon.cluster.link.grpc.GrpcLinks}.
+ * Links over gRPC: one stream per connection, on one event loop per lane. Only this package imports
+ * gRPC. Begin with {@link io.carillon.cluster.link.grpc.GrpcLinks}.
  */
 @NullMarked
 package io.carillon.cluster.link.grpc;

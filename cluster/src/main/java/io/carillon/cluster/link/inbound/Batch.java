@@ -6,7 +6,7 @@ import io.carillon.cluster.link.message.Message;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Messages of one peer that came together, in their order. */
+/** Messages of one peer that arrived in one frame, in order. */
 public final class Batch {
     private final Receiver receiver;
     private final List<Message> messages;
@@ -25,7 +25,7 @@ public final class Batch {
         return receiver.identity().node();
     }
 
-    /** The start of the peer that it comes from. */
+    /** The incarnation of the peer that sent it. */
     public Incarnation incarnation() {
         return receiver.identity().incarnation();
     }
@@ -35,8 +35,8 @@ public final class Batch {
     }
 
     /**
-     * Says that the messages are taken care of: the peer forgets the kept ones among them once all
-     * earlier batches are done with, too, and may send more. Any thread; once is enough.
+     * Marks the messages as handled. Once all earlier batches are too, the peer discards its copies
+     * of the reliable ones, and may send more. Any thread; further calls do nothing.
      */
     public void done() {
         if (done.compareAndSet(false, true)) {
@@ -48,7 +48,7 @@ public final class Batch {
         return done.get();
     }
 
-    /** The number of the last kept message that had come by then. */
+    /** The number of the last reliable message received up to this batch. */
     long lastKept() {
         return lastKept;
     }

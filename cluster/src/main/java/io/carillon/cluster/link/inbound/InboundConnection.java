@@ -27,22 +27,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A connection that a peer has opened: its hello, then its messages in, acknowledgements and
- * answers out. On the links' loop.
+ * A connection that a peer has opened. It receives a hello and then messages, and sends
+ * acknowledgements and responses. On the links' loop.
  */
 public final class InboundConnection implements PeerConnection.Listener {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.link");
 
     /**
-     * Who hangs is noticed over the connection that this node has opened. This one may be silent
-     * for longer: while a large body comes in over a slow network nothing else does.
+     * A hung peer is detected on the outgoing connection. This one may be silent for longer,
+     * because nothing else arrives while a large body crosses a slow network.
      */
     private static final int SILENCE_FACTOR = 10;
 
     /**
-     * An acknowledgement only frees the sender's memory: it may wait for more, so that a trickle of
-     * messages does not cost as many frames back. What came meanwhile is not sent again if the
-     * connection breaks: the next welcome says so.
+     * An acknowledgement only frees the sender's memory, so it is delayed, and a trickle of
+     * messages does not cost a frame each. The delay causes no retransmission if the connection
+     * breaks, because the next welcome reports what has arrived.
      */
     private static final long ACK_MILLIS = 100;
 
@@ -62,7 +62,10 @@ public final class InboundConnection implements PeerConnection.Listener {
     private FailureDetector silence = new FailureDetector(HELLO_BEATS);
     private @Nullable Receiver receiver;
 
-    /** One that is not answered, since the wire was full; an earlier one needs no answer. */
+    /**
+     * The latest heartbeat, if the connection was too full to respond. Earlier ones need no
+     * response.
+     */
     private @Nullable Beat lastBeat;
 
     private boolean closed;
@@ -90,7 +93,7 @@ public final class InboundConnection implements PeerConnection.Listener {
         read();
     }
 
-    /** Whether it has not said who it is. */
+    /** Whether the peer has not identified itself yet. */
     public boolean isStranger() {
         return receiver == null;
     }
@@ -145,7 +148,6 @@ public final class InboundConnection implements PeerConnection.Listener {
         }
     }
 
-    /** Ends the connection. */
     public void close(String reason) {
         if (!closed) {
             LOG.debug("closed the connection from {}: {}", connection.remote(), reason);
@@ -154,12 +156,12 @@ public final class InboundConnection implements PeerConnection.Listener {
         }
     }
 
-    /** The handler is done with so much more. */
+    /** The handler has finished this many more bytes. */
     void progressed(long bytes) {
         read();
         Receiver from = receiver;
         if (from == null || from.done() == acknowledged) {
-            return; // nothing of it was kept
+            return; // none of them were reliable messages
         }
         unacknowledgedBytes += bytes;
         if (unacknowledgedBytes >= ACK_BYTES) {
@@ -170,10 +172,10 @@ public final class InboundConnection implements PeerConnection.Listener {
         }
     }
 
-    /** The heartbeat of this node. */
+    /** Called at each of this node's heartbeat intervals. */
     public void beat() {
         if (!reading) {
-            silence.broken(); // it is not listened to
+            silence.broken(); // reading is paused, so silence means nothing
         } else if (silence.beat()) {
             close("read timed out");
             return;

@@ -1,12 +1,11 @@
 package io.carillon.cluster.link.inbound;
 
-/** Takes what peers say. On the links' loop; never blocks. */
+/** Receives the messages of peers. On the links' loop; never blocks. */
 public interface PeerHandler {
 
     /**
-     * A batch of one peer, in the order of its sending. Nothing more than {@code
-     * LinkSettings.windowBytes} is read from that peer until batches are {@link Batch#done done}
-     * with.
+     * Handles a batch. A peer's batches arrive in the order of sending. Reading from that peer
+     * pauses while {@code LinkSettings.windowBytes} of them are not {@link Batch#done done}.
      */
     void received(Batch batch);
 }

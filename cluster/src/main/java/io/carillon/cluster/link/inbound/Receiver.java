@@ -18,13 +18,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The receiving half of a link: what has come from one start of a peer, over one connection after
- * another. On the links' loop where not said otherwise.
+ * The receiving half of a link. It tracks what one incarnation of a peer has sent, across
+ * reconnects. On the links' loop, unless noted otherwise.
  */
 public final class Receiver {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.link");
 
-    /** For so long after its last sign a node's name is not given to another disk. */
+    /** For this long after a peer has disconnected, no node with another disk may use its name. */
     private static final long NAME_MILLIS = 10_000;
 
     private final LinkContext context;
@@ -74,12 +74,12 @@ public final class Receiver {
         }
     }
 
-    /** Whether this goes on with what is received here. */
+    /** Whether the hello continues the sequence of messages that this receiver tracks. */
     boolean isContinuedBy(Hello hello) {
         return identity.equals(hello.from()) && series == hello.series();
     }
 
-    /** Goes on over another connection; the former one is of no use any more. */
+    /** Switches to a new connection, and closes the previous one. */
     void connected(InboundConnection next, long nextAttempt) {
         InboundConnection former = connection;
         connection = next;
@@ -96,7 +96,9 @@ public final class Receiver {
         }
     }
 
-    /** Another start of the peer, or another count, has taken this one's place. */
+    /**
+     * The peer has restarted, or has restarted its numbering, so a new receiver replaces this one.
+     */
     void replaced() {
         InboundConnection former = connection;
         connection = null;
@@ -111,15 +113,15 @@ public final class Receiver {
         }
     }
 
-    /** Whether so much is not done with that nothing more should come. */
+    /** Whether reading should pause, because the handler has too many unfinished bytes. */
     boolean isFull() {
         return openBytes >= context.settings().windowBytes();
     }
 
     /**
-     * Hands on what is new in a frame whose type byte is read already.
+     * Passes the new messages of a frame to the handler. The frame's type byte has been read.
      *
-     * @throws FrameDamaged if it makes no sense
+     * @throws FrameDamaged if it is malformed
      */
     void take(ByteBuffer frame, int frameBytes, Answers answers) throws FrameDamaged {
         MessagesFrame.Read read = MessagesFrame.read(frame, received);
@@ -142,7 +144,7 @@ public final class Receiver {
         try {
             handler.received(batch);
         } catch (RuntimeException e) {
-            // Else one bad message would stop all that comes after it.
+            // Otherwise one bad message would block all later ones.
             LOG.error(
                     "dropping a batch from node {} that could not be processed",
                     identity.node(),

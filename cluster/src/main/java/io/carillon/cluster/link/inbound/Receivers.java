@@ -10,8 +10,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receivers of all peers that have dialled this node. One that was forgotten hands its kept
- * messages back to their sender. On the links' loop.
+ * The receivers of all peers that have dialed this node. If one is evicted, its peer finds that out
+ * from the next welcome, and takes back its unacknowledged messages. On the links' loop.
  */
 public final class Receivers {
     private static final int NODES_MAX = 1_024;
@@ -23,7 +23,7 @@ public final class Receivers {
         return receiver == null ? null : receiver.known();
     }
 
-    /** The receiver for whoever said hello; made if it is a new start, or a new count. */
+    /** The receiver for a hello. A new incarnation or numbering gets a new one. */
     Receiver of(Hello hello, Function<Hello, Receiver> make) {
         NodeId node = hello.from().node();
         Receiver last = receivers.get(node);

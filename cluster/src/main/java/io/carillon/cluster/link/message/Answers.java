@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Answers of all threads on their way to one connection. */
+/** Queues the responses for one connection, from any thread. */
 @AnyThread
 public final class Answers {
     private final int bodyBytesMax;
@@ -22,7 +22,7 @@ public final class Answers {
     private final AtomicBoolean asked = new AtomicBoolean();
 
     /**
-     * @param sendSoon has {@link #poll} called on the links' loop
+     * @param sendSoon schedules a call of {@link #poll} on the links' loop
      */
     public Answers(int bodyBytesMax, Runnable sendSoon) {
         this.bodyBytesMax = bodyBytesMax;
@@ -50,12 +50,14 @@ public final class Answers {
         return bytes.get();
     }
 
-    /** What comes from now on asks anew. On the links' loop. */
+    /**
+     * Call it before polling, so that later responses schedule another poll. On the links' loop.
+     */
     public void sendBegins() {
         asked.set(false);
     }
 
-    /** A frame of what waits; null if nothing does. On the links' loop. */
+    /** A frame of queued responses, or null if there are none. On the links' loop. */
     public @Nullable AnswersFrame poll() {
         List<Answer> taken = new ArrayList<>();
         long sum = 0;

@@ -4,7 +4,7 @@ import io.carillon.loop.Loop;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A call under way. On the links' loop, but for its result. */
+/** A call in flight. On the links' loop, except for its result. */
 public final class Call {
     private final CompletableFuture<byte[]> result = new CompletableFuture<>();
     private long id;
@@ -15,7 +15,7 @@ public final class Call {
         return result;
     }
 
-    /** Its number on the wire, once it is sent. */
+    /** Its number on the wire, once it has been sent. */
     public long id() {
         return id;
     }
@@ -32,7 +32,7 @@ public final class Call {
         timer = timeout;
     }
 
-    /** False if it was finished before. */
+    /** Returns false if it had already finished. */
     public boolean finish() {
         if (finished) {
             return false;

@@ -2,19 +2,18 @@ package io.carillon.cluster.link.message;
 
 import io.carillon.cluster.NodeId;
 
-/** A call that has no result. No stack trace. */
+/** Fails a call that has no result. It has no stack trace. */
 public final class CallFailed extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** The reason why a call fails. */
     public enum Reason {
-        /** The peer is not connected, or no longer: it may have acted on the call. */
+        /** The peer is not connected, or has disconnected. It may have executed the call. */
         DOWN,
-        /** No answer in time: the peer may have acted on the call. */
+        /** No response arrived in time. The peer may have executed the call. */
         TIMEOUT,
-        /** Too many calls to this peer are open; nothing was sent. */
+        /** Too many calls to this peer are open or queued. Nothing was sent. */
         BUSY,
-        /** The peer's answer is a refusal; the message is its reason. */
+        /** The peer has rejected the call, and the message has its reason. */
         REFUSED
     }
 

@@ -1,8 +1,10 @@
 package io.carillon.cluster.link.message;
 
-/** The policy for a message that the peer cannot take now. */
+/** What happens to a message that cannot be sent to the peer now. */
 public enum Delivery {
-    /** Dropped and counted while the peer is down or too much waits for it; lost when a link is. */
+    /**
+     * Dropped and counted if the peer is down or its queue is full, and lost if the link breaks.
+     */
     LOSSY,
 
     /**
@@ -12,8 +14,8 @@ public enum Delivery {
     URGENT,
 
     /**
-     * Kept until the peer is done with it. Sent again over the next connection, and handed to the
-     * peer once at most; when the peer starts anew or is given up, it comes back to the sender.
+     * Reliable: kept until the peer has handled it, resent after a reconnect, and handled at most
+     * once. If the peer restarts or its link is abandoned, the message is returned to the sender.
      */
     KEPT
 }

@@ -5,19 +5,19 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message of a peer. Its body is a part of what came in with it, 64 KiB as a rule: who keeps it
- * for long takes a copy.
+ * A message from a peer. Its body is a slice of its frame, which usually has up to 64 KiB, so copy
+ * the body to keep it for long.
  */
 public sealed interface Message {
     byte kind();
 
-    /** From its position to its limit. */
+    /** The bytes between the buffer's position and its limit. */
     ByteBuffer body();
 
-    /** A message that wants no answer. */
+    /** A message that needs no response. */
     record Told(byte kind, ByteBuffer body) implements Message {}
 
-    /** A call; one answer is heard, later ones are not. */
+    /** A request. Only its first response counts. */
     final class Asked implements Message {
         private final byte kind;
         private final ByteBuffer body;
@@ -40,7 +40,9 @@ public sealed interface Message {
             return body;
         }
 
-        /** Answers the call. Any thread; dropped if the caller is not connected any more. */
+        /**
+         * Responds to the call. Any thread. The response is dropped if the caller has disconnected.
+         */
         public void answer(byte[] result) {
             give(new Answer(id, true, result));
         }

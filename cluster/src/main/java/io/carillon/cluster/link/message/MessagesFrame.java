@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Many messages in one frame. The number of the first kept one, then each message: its class, its
- * kind, the length of its body, for a call its number, the body. Kept ones are numbered on from the
- * first.
+ * A frame of messages. It begins with the number of the first reliable message, and the further
+ * reliable ones are numbered consecutively. Each message has its class, its kind, the length of its
+ * body, the call's number if it is a request, and the body.
  */
 public final class MessagesFrame implements Frame {
     private static final byte LOSSY = 0;
@@ -70,17 +70,17 @@ public final class MessagesFrame implements Frame {
     /**
      * The content of a frame.
      *
-     * @param lastKept the number of the last kept message, whether it was repeated or not; one less
-     *     than {@code firstKept} if there is none
-     * @param fresh the messages without those that were repeated
+     * @param lastKept the number of the last reliable message, even if it is a retransmission; one
+     *     less than {@code firstKept} if there is none
+     * @param fresh the messages, without retransmissions
      */
     public record Read(long firstKept, long lastKept, List<Message> fresh) {}
 
     /**
-     * Reads a frame whose type byte is read already.
+     * Reads a frame whose type byte has been read.
      *
-     * @param received the number of the last kept message that came before
-     * @throws FrameDamaged if it makes no sense, or a kept message is missing before it
+     * @param received the number of the last reliable message before this frame
+     * @throws FrameDamaged if it is malformed, or if reliable messages are missing before it
      */
     public static Read read(ByteBuffer in, long received) throws FrameDamaged {
         if (in.remaining() < Long.BYTES) {

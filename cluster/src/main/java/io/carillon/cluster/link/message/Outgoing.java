@@ -2,13 +2,13 @@ package io.carillon.cluster.link.message;
 
 import io.carillon.cluster.link.frame.LinkSettings;
 
-/** A message on its way out. Its body is shared with other peers and never changes. */
+/** A message to send. Its body may be shared with other peers, and never changes. */
 public sealed interface Outgoing permits Outgoing.Lossy, ReliableMessage, Outgoing.Question {
     byte kind();
 
     byte[] body();
 
-    /** What it counts for against the bounds. */
+    /** What it counts against the byte limits. */
     default int costBytes() {
         return body().length + LinkSettings.MESSAGE_OVERHEAD_BYTES;
     }

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** The calls to one peer: at most so many are open. On the links' loop where not said otherwise. */
+/** The open calls to one peer, up to a limit. On the links' loop, unless noted otherwise. */
 public final class Calls {
     private final NodeId peer;
     private final Loop loop;
@@ -31,7 +31,7 @@ public final class Calls {
         this.counters = counters;
     }
 
-    /** A new call; null if there are too many. Any thread. */
+    /** Returns a new call, or null if too many are open. Any thread. */
     public @Nullable Call begin() {
         counters.calls.increment();
         if (open.incrementAndGet() > openMax) {
@@ -41,12 +41,12 @@ public final class Calls {
         return new Call();
     }
 
-    /** A call that was begun and cannot be sent. Any thread. */
+    /** Releases a call that was begun but cannot be sent. Any thread. */
     public void abandon() {
         open.decrementAndGet();
     }
 
-    /** A result for whoever calls in vain. Any thread. */
+    /** Counts a call that fails at once, and returns its result. Any thread. */
     public CompletableFuture<byte[]> failed(CallFailed.Reason reason, String why) {
         counters.callsFailed.increment();
         return CompletableFuture.failedFuture(new CallFailed(reason, peer, why));
@@ -64,7 +64,7 @@ public final class Calls {
         }
     }
 
-    /** The call is about to be sent; false if it has ended before. */
+    /** Numbers a call that is about to be sent. Returns false if it has already ended. */
     boolean sending(Call call) {
         if (call.isFinished()) {
             return false;
@@ -77,7 +77,7 @@ public final class Calls {
     void answered(Answer answer) {
         Call call = sent.get(answer.id());
         if (call == null) {
-            return; // too late
+            return; // the call has already ended
         }
         if (answer.ok()) {
             if (finish(call)) {
@@ -96,7 +96,7 @@ public final class Calls {
         }
     }
 
-    /** None that was sent can be answered any more. */
+    /** Fails all calls that have been sent, because no response can arrive any more. */
     void failSent(String why) {
         for (Call each : List.copyOf(sent.values())) {
             fail(each, CallFailed.Reason.DOWN, why);

@@ -22,14 +22,16 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection that this node has opened to a peer: sends frames, says what comes, and notices
- * when nothing does. Once hung up it is not heard any more. On the links' loop.
+ * One connection that this node has opened to a peer. It sends frames, reports incoming ones to its
+ * owner, and detects silence. It reports nothing after {@link #hangUp}. On the links' loop.
  */
 final class OutboundConnection implements PeerConnection.Listener {
 
-    /** The party that has opened it. */
+    /** Receives the connection's events. */
     interface Owner {
-        /** The peer accepts; {@link #up} is called if this node does, too. */
+        /**
+         * The peer has accepted the hello. The owner calls {@link #up} if it accepts the peer too.
+         */
         void welcomed(Welcome welcome) throws FrameDamaged;
 
         void acknowledged(long done) throws FrameDamaged;
@@ -38,10 +40,10 @@ final class OutboundConnection implements PeerConnection.Listener {
 
         void refused(Refusal refusal);
 
-        /** Frames may be sent again. Only while it is up. */
+        /** Frames may be sent again. Only called while the connection is up. */
         void ready();
 
-        /** It is of no use any more, and to be hung up. */
+        /** The connection has failed, and the owner must hang up. */
         void lost(String reason);
     }
 
@@ -62,7 +64,7 @@ final class OutboundConnection implements PeerConnection.Listener {
         this.counters = counters;
     }
 
-    /** Begins to connect, and says hello. */
+    /** Starts connecting, and sends the hello. */
     static OutboundConnection dial(
             PeerConnection.Dialer dialer,
             InetSocketAddress address,
@@ -79,7 +81,7 @@ final class OutboundConnection implements PeerConnection.Listener {
         return dialled;
     }
 
-    /** From now on messages may be sent, and answers come. */
+    /** Completes the handshake, after which messages may be sent and responses arrive. */
     void up() {
         up = true;
     }
@@ -95,12 +97,14 @@ final class OutboundConnection implements PeerConnection.Listener {
         }
     }
 
-    /** One heartbeat has passed; true if the peer has been silent for too many. */
+    /**
+     * Call it at each heartbeat interval. Returns true if the peer has been silent for too many.
+     */
     boolean isSilent() {
         return silence.beat();
     }
 
-    /** Ends it, with a last frame if there is something to tell. */
+    /** Closes the connection, after an optional last frame. */
     void hangUp(@Nullable Frame last) {
         PeerConnection former = connection;
         connection = null;

@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue for one peer: any thread adds, the links' loop takes. Counts the bytes of kept messages
- * until they are acknowledged, of all others until they are written.
+ * The queue for one peer: any thread adds, and the links' loop removes. Reliable messages count
+ * against its limits until they are acknowledged, and all others until they are written.
  */
 @AnyThread
 public final class Outbox {
@@ -32,7 +32,7 @@ public final class Outbox {
     private volatile boolean up;
     private volatile boolean closed;
 
-    /** No drain is of use: the peer is down, or the wire will say when it is ready. */
+    /** Set while draining is pointless: the peer is down, or the connection is not ready. */
     private volatile boolean blocked = true;
 
     /**
@@ -54,7 +54,7 @@ public final class Outbox {
         }
     }
 
-    /** False if it is not taken: too much waits, or the peer was given up. */
+    /** Returns false if the queue is full, or the link was abandoned. */
     public boolean offer(ReliableMessage message) {
         int cost = message.costBytes();
         if (closed || !admit(keptBytes, cost, settings.keptBytesMax())) {
@@ -64,7 +64,7 @@ public final class Outbox {
         return true;
     }
 
-    /** False if it is not taken: the peer is down, or too much waits. */
+    /** Returns false if the peer is down, or the queue is full. */
     public boolean offerLossy(Outgoing message) {
         int cost = message.costBytes();
         if (!up || !admit(budget(message), cost, settings.lossyBytesMax())) {
@@ -96,7 +96,7 @@ public final class Outbox {
         return up;
     }
 
-    /** Whether a message of any size and class would be taken now. */
+    /** Whether a message of any size and class would be accepted now. */
     public boolean hasRoom() {
         return up
                 && keptBytes.get() <= settings.keptBytesMax() / 2
@@ -119,7 +119,7 @@ public final class Outbox {
         return keptBytes.get() >= settings.congestedBytes();
     }
 
-    /** Whether the caller should have it drained: there is something, and nobody else does. */
+    /** Returns true if the caller must schedule a drain: messages wait, and none is scheduled. */
     public boolean asksForDrain() {
         return !blocked
                 && !(queue.isEmpty() && urgent.isEmpty() && bulk.isEmpty())
@@ -145,12 +145,14 @@ public final class Outbox {
         return message;
     }
 
-    /** What comes from now on is not in this drain for sure. On the links' loop. */
+    /**
+     * Call it before draining, so that later messages schedule another drain. On the links' loop.
+     */
     void drainBegins() {
         drainAsked.set(false);
     }
 
-    /** Kept messages have left. On the links' loop. */
+    /** Releases the bytes of acknowledged or returned reliable messages. On the links' loop. */
     void freed(long bytes) {
         keptBytes.addAndGet(-bytes);
     }
@@ -166,14 +168,15 @@ public final class Outbox {
         blocked = nowBlocked;
     }
 
-    /** Takes nothing any more. On the links' loop. */
+    /** Rejects all further messages. On the links' loop. */
     void close() {
         closed = true;
         setUp(false);
     }
 
     /**
-     * A large body is taken while half of the bound is free, so that a small one shuts out none.
+     * Any message is accepted while half of the limit is free, so even a low limit admits all
+     * sizes.
      */
     private static boolean admit(AtomicLong bytes, int cost, long max) {
         long sum = bytes.addAndGet(cost);

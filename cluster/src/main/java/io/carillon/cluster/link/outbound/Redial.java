@@ -5,10 +5,7 @@ import io.carillon.loop.Loop;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Dials again after a while: a short one at first, twice as long each time, with jitter. On the
- * links' loop.
- */
+/** Schedules reconnects with exponential backoff and jitter. On the links' loop. */
 final class Redial {
     private static final int DOUBLINGS_MAX = 20;
 
@@ -26,19 +23,19 @@ final class Redial {
         this.dial = dial;
     }
 
-    /** After what is due now: between a half and the whole of it. */
+    /** Dials after between half and all of the current delay, and doubles that delay. */
     void soon() {
         long whole = settings.redialMillisMin() << Math.min(failures, DOUBLINGS_MAX);
         failures++;
         schedule(Math.min(whole, settings.redialMillisMax()));
     }
 
-    /** After the longest while: somebody has to do something first. */
+    /** Uses the longest delay, because a rejected handshake usually needs an operator. */
     void afterRefusal() {
         schedule(settings.redialMillisMax());
     }
 
-    /** Not any more, until it is asked for again. */
+    /** Cancels the scheduled attempt. */
     void cancel() {
         if (timer != null) {
             timer.cancel();
@@ -46,7 +43,7 @@ final class Redial {
         }
     }
 
-    /** The link stands: the next while is short again. */
+    /** Resets the backoff. */
     void reset() {
         failures = 0;
     }

@@ -8,9 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The kept messages of a link that its peer is not done with: first those that were sent, numbered
- * from 1 on for each start of the peer, then those that wait. On the links' loop; bounded by the
- * {@link Outbox}.
+ * The reliable messages that a link's peer has not acknowledged: those that were sent, numbered
+ * from 1 for each incarnation of the peer, and then the unsent ones. On the links' loop; bounded by
+ * the {@link Outbox}.
  */
 final class RetransmitBuffer {
     private final ArrayDeque<ReliableMessage> sent = new ArrayDeque<>();
@@ -26,25 +26,25 @@ final class RetransmitBuffer {
         waiting.add(message);
     }
 
-    /** Takes the next one that waits, to be sent or put aside. */
+    /** Removes the next unsent message. */
     @Nullable ReliableMessage poll() {
         return waiting.poll();
     }
 
-    /** It is sent, and remains here until acknowledged. */
+    /** Keeps a message that is being sent, until it is acknowledged. */
     void sending(ReliableMessage message) {
         sent.add(message);
     }
 
-    /** Whether that can be what the peer has received and is done with. */
+    /** Whether the positions that the peer reports are consistent with what was sent. */
     boolean agrees(long peerReceived, long peerDone) {
         return done <= peerDone && peerDone <= peerReceived && peerReceived < next();
     }
 
     /**
-     * The peer is done with all up to there; returns what they counted for, in bytes.
+     * Discards the messages up to that number, and returns the bytes that they counted for.
      *
-     * @throws FrameDamaged if they were not sent
+     * @throws FrameDamaged if they have not been sent
      */
     long acknowledge(long upTo) throws FrameDamaged {
         if (upTo >= next()) {
@@ -59,7 +59,9 @@ final class RetransmitBuffer {
         return bytes;
     }
 
-    /** What the peer did not receive waits again, before all else; returns how many. */
+    /**
+     * Queues the messages that the peer did not receive ahead of all others, and returns how many.
+     */
     int resendAfter(long peerReceived) {
         int count = 0;
         while (next() - 1 > peerReceived) {
@@ -69,7 +71,7 @@ final class RetransmitBuffer {
         return count;
     }
 
-    /** Takes all, in their order, and begins to count anew. */
+    /** Removes all messages, in order, and restarts the numbering. */
     List<ReliableMessage> takeAll() {
         List<ReliableMessage> all = new ArrayList<>(sent.size() + waiting.size());
         all.addAll(sent);

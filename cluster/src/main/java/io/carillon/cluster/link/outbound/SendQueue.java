@@ -50,7 +50,7 @@ final class SendQueue {
         return messages.isEmpty() ? null : new MessagesFrame(first, messages);
     }
 
-    /** A frame of what passes the large one that is under way; null if nothing does. */
+    /** A frame of urgent messages that may pass the large frame in progress, or null. */
     @Nullable MessagesFrame passingFrame() {
         List<Outgoing> passing = new ArrayList<>();
         addUrgent(passing, 0, PartFrame.Cutter.PART_BYTES);
@@ -68,7 +68,9 @@ final class SendQueue {
         return bytes;
     }
 
-    /** Nothing can be sent now: of what is in the outbox only kept messages are of use. */
+    /**
+     * Empties the outbox while nothing can be sent: keeps reliable messages, and drops the rest.
+     */
     void settle() {
         while (outbox.pollUrgent() != null) {
             counters.droppedLossy.increment();
@@ -84,31 +86,31 @@ final class SendQueue {
         }
     }
 
-    /** Whether that can be what the peer has received and is done with. */
+    /** See {@link RetransmitBuffer#agrees}. */
     boolean agrees(long peerReceived, long peerDone) {
         return kept.agrees(peerReceived, peerDone);
     }
 
     /**
-     * The peer is done with all kept messages up to there.
+     * The peer has handled all reliable messages up to that number.
      *
-     * @throws FrameDamaged if they were not sent
+     * @throws FrameDamaged if they have not been sent
      */
     void acknowledge(long upTo) throws FrameDamaged {
         outbox.freed(kept.acknowledge(upTo));
     }
 
     /**
-     * Goes on where the peer was.
+     * Resumes at the positions that the peer has reported.
      *
-     * @throws FrameDamaged if it cannot have been there
+     * @throws FrameDamaged if they are impossible
      */
     void resume(long peerReceived, long peerDone) throws FrameDamaged {
         acknowledge(peerDone);
         counters.resent.add(kept.resendAfter(peerReceived));
     }
 
-    /** Takes all kept messages that the peer is not done with, and begins to count anew. */
+    /** Removes all unacknowledged reliable messages, and restarts the numbering. */
     List<ReliableMessage> takeAll() {
         List<ReliableMessage> all = kept.takeAll();
         long bytes = 0;

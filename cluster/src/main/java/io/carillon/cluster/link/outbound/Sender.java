@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The sending half of a link: dials a peer, over and over, and sends it what is in the {@link
- * Outbox}. On the links' loop.
+ * The sending half of a link. It dials a peer, redials after failures, and sends the contents of
+ * the {@link Outbox}. On the links' loop.
  */
 public final class Sender implements OutboundConnection.Owner {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.link");
@@ -60,10 +60,12 @@ public final class Sender implements OutboundConnection.Owner {
     private boolean toldUnreachable;
     private int upBeats;
 
-    /** A heartbeat waits for the wire: it goes before all that the wire is too full for. */
+    /**
+     * A heartbeat waits for the connection to become ready, and is then sent before all messages.
+     */
     private boolean sayDue;
 
-    /** The last heartbeat, by the clock that goes with it and by one that is finer. */
+    /** When the last heartbeat was sent, by the payload's clock and by a finer one. */
     private long saidMillis;
 
     private long saidNanos;
@@ -105,7 +107,7 @@ public final class Sender implements OutboundConnection.Owner {
         return failure;
     }
 
-    /** Dials the peer there from now on; a connection that stands remains. */
+    /** Dials that address from now on. An established connection stays open. */
     public void dialAt(InetSocketAddress where) {
         boolean moved = !where.equals(address);
         address = where;
@@ -124,7 +126,7 @@ public final class Sender implements OutboundConnection.Owner {
         dialAt(where);
     }
 
-    /** Ends for good; what is kept goes back. */
+    /** Abandons the link permanently, and returns its reliable messages. */
     public void giveUp() {
         boolean wasUp = state == State.UP;
         state = State.GIVEN_UP;
@@ -138,13 +140,13 @@ public final class Sender implements OutboundConnection.Owner {
         handBack();
     }
 
-    /** A call is in the outbox. */
+    /** Starts the timeout of a call that is in the outbox, and sends it. */
     public void asked(Call call, long timeoutMillis) {
         calls.limit(call, timeoutMillis);
         drain();
     }
 
-    /** Sends what is there, as far as the wire takes it. */
+    /** Sends queued messages while the connection is ready. */
     public void drain() {
         outbox.drainBegins();
         OutboundConnection to = connection;
@@ -193,7 +195,7 @@ public final class Sender implements OutboundConnection.Owner {
         counters.messagesOut.add(frame.messages());
     }
 
-    /** The heartbeat of this node. */
+    /** Called at each of this node's heartbeat intervals. */
     public void beat() {
         switch (state) {
             case WAITING -> outflow.settle();
@@ -225,7 +227,7 @@ public final class Sender implements OutboundConnection.Owner {
         say();
     }
 
-    /** Sends a heartbeat if the peer is up, as soon as the wire takes one. */
+    /** Sends a heartbeat if the peer is up, as soon as the connection is ready. */
     public void say() {
         OutboundConnection to = connection;
         if (state != State.UP || to == null) {
@@ -301,7 +303,7 @@ public final class Sender implements OutboundConnection.Owner {
             handBack();
         }
         if (!outflow.agrees(welcome.received(), welcome.done())) {
-            // It was forgotten there how far it got.
+            // The peer has lost its receive position, so the numbering restarts.
             series = context.numbers().incrementAndGet();
             handBack();
             lost("the peer reported an invalid receive position");

@@ -1,8 +1,8 @@
 package io.carillon.cluster.link.peer;
 
 /**
- * Notices a peer that says nothing, by counting heartbeats of this node: time that this process
- * slept through is no silence of the peer's.
+ * Detects a silent peer by counting this node's own heartbeat intervals, so that a pause of this
+ * process does not count as the peer's silence.
  */
 public final class FailureDetector {
     private final int beatsMax;
@@ -12,12 +12,12 @@ public final class FailureDetector {
         this.beatsMax = beatsMax;
     }
 
-    /** The peer was heard, or could not be. */
+    /** Restarts the count: the peer has sent something, or this node was not reading. */
     public void broken() {
         beats = 0;
     }
 
-    /** One heartbeat has passed; true if that makes it too many. */
+    /** Counts one interval. Returns true if the peer has been silent for too many. */
     public boolean beat() {
         return ++beats > beatsMax;
     }

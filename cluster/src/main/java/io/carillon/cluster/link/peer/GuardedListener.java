@@ -7,7 +7,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps what a listener throws from the links. */
+/** Catches and logs a listener's exceptions, so that they do not break the links. */
 public record GuardedListener(PeerListener listener) implements PeerListener {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.link");
 

@@ -11,8 +11,8 @@ import io.carillon.cluster.link.frame.Versions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides who may talk to this node. A refusal says who, what differs and what to do, in words that
- * hold on both sides: both log them.
+ * Decides which nodes may link to this one. A rejection names the nodes, the difference and the
+ * remedy. Both sides log it, so its text must be right for either.
  */
 public final class Handshake {
     private final LinkIdentity own;
@@ -36,7 +36,7 @@ public final class Handshake {
                         .formatted(node));
     }
 
-    /** Whether whoever dialled is accepted; null if so. */
+    /** Returns why the dialing node is rejected, or null if it is accepted. */
     public @Nullable Refusal judge(Hello hello, @Nullable KnownPeer known) {
         LinkIdentity from = hello.from();
         if (hello.versions().max() < requiredVersion) {
@@ -59,7 +59,7 @@ public final class Handshake {
         return known == null ? null : judgeAgainst(known, hello);
     }
 
-    /** Whether whoever was dialled is accepted; null if so. */
+    /** Returns why the dialed node is rejected, or null if it is accepted. */
     public @Nullable Refusal judge(Welcome welcome, NodeId expected, @Nullable KnownPeer known) {
         LinkIdentity from = welcome.from();
         if (welcome.version() < requiredVersion) {

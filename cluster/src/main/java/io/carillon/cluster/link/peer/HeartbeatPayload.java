@@ -4,11 +4,11 @@ import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 
 /**
- * The payload of the links' heartbeats: a word that a node says to each peer, and whether the peer
- * agrees. Links carry it and make nothing of it. On the links' loop; never blocks.
+ * The payload of the links' heartbeats: a number that a node sends to each peer, to which the peer
+ * may agree. The links do not interpret it. On the links' loop; never blocks.
  */
 public interface HeartbeatPayload {
-    /** Nothing is said, and nothing is agreed to. */
+    /** Sends no value, and agrees to none. */
     HeartbeatPayload NONE =
             new HeartbeatPayload() {
                 @Override
@@ -30,19 +30,19 @@ public interface HeartbeatPayload {
                 public void agreed(NodeId peer, long word, long saidMillis) {}
             };
 
-    /** The time, on a clock of this node that only goes forward. */
+    /** The time on a monotonic clock of this node. */
     long nowMillis();
 
-    /** What is said to the peer now; 0 for nothing. */
+    /** The value to send to the peer now; 0 for none. */
     long wordFor(NodeId peer);
 
-    /** Whether this node agrees to what the peer says. */
+    /** Whether this node agrees to the value in the peer's heartbeat. */
     boolean agrees(NodeId peer, Incarnation incarnation, long word);
 
     /**
-     * The peer has agreed, after that was said.
+     * The peer has agreed to a heartbeat.
      *
-     * @param saidMillis by {@link #nowMillis}
+     * @param saidMillis when that heartbeat was sent, by {@link #nowMillis}
      */
     void agreed(NodeId peer, long word, long saidMillis);
 }

@@ -13,8 +13,8 @@ import java.util.random.RandomGenerator;
 /**
  * The dependencies that all links of a node share.
  *
- * @param numbers gives series and attempts their numbers
- * @param pulseNow what is said with heartbeats from now on
+ * @param numbers the source of series and attempt numbers
+ * @param pulseNow the current payload of heartbeats
  */
 public record LinkContext(
         Loop loop,
@@ -38,7 +38,7 @@ public record LinkContext(
         try {
             loop.execute(task);
         } catch (RejectedExecutionException e) {
-            // The node is stopping: there are no links any more.
+            // The node is stopping, and its links are closed.
         }
     }
 }

@@ -5,19 +5,22 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.link.message.ReliableMessage;
 import java.util.List;
 
-/** Is told about peers. On the links' loop; never blocks. */
+/** Receives changes in the state of peers. On the links' loop; never blocks. */
 public interface PeerListener {
 
-    /** Messages reach the peer from now on. */
+    /** The link is connected, so messages reach the peer. */
     void up(NodeId peer, Incarnation incarnation);
 
-    /** The peer does not get messages any more; open calls have failed. It is dialled again. */
+    /**
+     * The link has disconnected, and its open calls have failed. It is redialed unless abandoned.
+     */
     void down(NodeId peer, String reason);
 
     /**
-     * Kept messages that this start of the peer never said it was done with; it has ended, or the
-     * peer was given up. The peer may have acted on any of them. In the order of their sending;
-     * before {@link #up} for the next start, with what was taken while the peer was down.
+     * Returns unacknowledged reliable messages, in the order of sending, because the peer has
+     * restarted or its link was abandoned. The peer may have acted on any of them. After a restart
+     * this precedes {@link #up}, and includes the messages that were queued while the peer was
+     * down.
      */
     void returned(NodeId peer, List<ReliableMessage> messages);
 }

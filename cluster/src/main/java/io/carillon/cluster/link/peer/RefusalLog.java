@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says why nodes do not talk: each thing at once, and again every minute while it lasts. On the
- * links' loop, but for the count.
+ * Logs rejected handshakes: each distinct cause at once, and again every minute while it lasts. On
+ * the links' loop, except for the count.
  */
 public final class RefusalLog {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.link");
@@ -29,13 +29,13 @@ public final class RefusalLog {
         beats++;
     }
 
-    /** Refusals of either side so far. Any thread. */
+    /** Rejections by either side so far. Any thread. */
     public long count() {
         return count;
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate")
-    public // one writer, the loop
+    public // only the loop writes it
     void tell(Refusal refusal, String remote, boolean byPeer) {
         String text = refusal.text();
         String way = byPeer ? "rejected this node" : "is rejected";
