@@ -75,7 +75,7 @@ final class PublishIntake {
     private final ShardStreams streams;
     private final DeferredPublications deferred;
     private final SequenceCheck sequenceCheck = new SequenceCheck();
-    private final StalePublishFilter stalePublishFilter = new StalePublishFilter();
+    private final StalePublishFilter stalePublishFilter;
 
     PublishIntake(
             ShardContext shard,
@@ -94,6 +94,7 @@ final class PublishIntake {
         this.delayed = delayed;
         this.holding = holding;
         this.streams = streams;
+        this.stalePublishFilter = new StalePublishFilter(shard.shardCount());
         this.deferred = new DeferredPublications(shard, queues::hasRoom);
     }
 
@@ -149,6 +150,9 @@ final class PublishIntake {
         if ((matching || message.purpose() instanceof Purpose.Appending)
                 && stalePublishFilter.isStale(publication)) {
             arrival.respond(StalePublishFilter.SUPERSEDED);
+        } else if (message.purpose() instanceof Purpose.Retaining
+                && stalePublishFilter.followsItsWill(publication)) {
+            arrival.respond(STORED); // as if the will had overwritten it
         } else if (matching && arrival.targets.size() == 0) {
             // A sender that routes by a template does not know. A repeat may have had a subscriber.
             boolean repeat = publication.sequence() != null && publication.sequence().repeat();

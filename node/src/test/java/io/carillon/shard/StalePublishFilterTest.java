@@ -9,7 +9,7 @@ import io.carillon.shard.queue.StalePublishFilter;
 import org.junit.jupiter.api.Test;
 
 final class StalePublishFilterTest {
-    private final StalePublishFilter stalePublishFilter = new StalePublishFilter();
+    private final StalePublishFilter stalePublishFilter = new StalePublishFilter(1);
 
     @Test
     void whatComesByAFormerConnectionBehindTheNewOneIsLate() {

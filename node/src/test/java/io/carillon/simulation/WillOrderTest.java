@@ -7,6 +7,7 @@ import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.Will;
+import io.carillon.shard.Shards;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,40 @@ class WillOrderTest {
         bed.heal();
         bed.step(3_000);
         assertEquals(List.of(ONLINE, OFFLINE), dashboard.numbers);
+    }
+
+    /** The will waits only a second for the messages of its connection. */
+    @ParameterizedTest
+    @EnumSource(names = {"AT_MOST_ONCE", "AT_LEAST_ONCE"})
+    void aStatusThatItsWillHasOvertakenIsDropped(QoS qos) {
+        int shards = 16;
+        bed =
+                new Testbed(
+                        1,
+                        true,
+                        Map.of("cluster.failureTimeout", "40s"),
+                        node -> node.set("cluster.shards", "" + shards));
+        assertTrue(bed.world().passUntil(60_000, bed::isReady));
+        leader = bed.leaderOf(Shards.number("device", shards));
+        deviceNode = (leader + 1) % 3;
+        dashboardNode = (leader + 2) % 3;
+        int retainingShard = Shards.number("t", shards);
+        bed.transfer(retainingShard, dashboardNode);
+        assertTrue(
+                bed.world().passUntil(10_000, () -> bed.leaderOf(retainingShard) == dashboardNode));
+        ScriptedDevice dashboard = dashboard(dashboardNode);
+        ScriptedDevice device = device(deviceNode, true, 0);
+
+        bed.cut(deviceNode, dashboardNode);
+        device.publish("t", qos, true, 4, ONLINE);
+        device.socket.close();
+        bed.step(2_000);
+        assertEquals(List.of(OFFLINE), dashboard.numbers);
+        bed.heal();
+        bed.step(10_000);
+
+        assertEquals(List.of(OFFLINE), dashboard.numbers);
+        assertEquals(List.of(OFFLINE), dashboard(leader).numbers);
     }
 
     @Test

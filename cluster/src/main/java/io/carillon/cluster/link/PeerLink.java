@@ -148,9 +148,8 @@ public final class PeerLink {
             counters.refusedKept.increment();
         } else if (outbox.isClosed()) {
             context.post(
-                    sender
-                            ::drain); // the link was abandoned meanwhile, so the message has to be
-                                      // returned
+                    sender::drain); // the link was abandoned meanwhile, so the message has to be
+            // returned
         }
         return taken;
     }

@@ -26,7 +26,7 @@ public final class TransientOrder {
         this.shards = shards;
         sequences = Stream.generate(SequenceCheck::new).limit(lanes).toArray(SequenceCheck[]::new);
         publishers =
-                Stream.generate(StalePublishFilter::new)
+                Stream.generate(() -> new StalePublishFilter(shards))
                         .limit(lanes)
                         .toArray(StalePublishFilter[]::new);
     }

@@ -1,15 +1,20 @@
 package io.carillon.shard.queue;
 
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.record.ShardHash;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Reason;
 import io.carillon.shard.api.Publication;
+import io.carillon.shard.will.Wills;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 
 /**
- * Tells which messages that are not acknowledged come too late: by way of a former connection of
- * their publisher, behind what came by a newer one. They are dropped, since they would be out of
- * order. It remembers the publishers that were heard of last. On one loop.
+ * Detects unacknowledged messages that a newer connection of their publisher, or their own
+ * connection's will, has overtaken. They are dropped, because they would be out of order. It
+ * remembers only the most recent publishers and wills. On one loop.
  */
 public final class StalePublishFilter {
     public static final PublishOutcome SUPERSEDED =
@@ -24,11 +29,40 @@ public final class StalePublishFilter {
     private String lastPublisher = "";
     private long lastNewest;
 
-    /**
-     * True if it comes by way of a former connection; else the connection is the newest known. What
-     * an exactly-once publisher has numbered never does: it is known by that, whatever its way.
-     */
+    /** The source of each topic's last retained will. */
+    private final LinkedHashMap<Topic, Long> wills = new LinkedHashMap<>(0);
+
+    private final int shards;
+
+    public StalePublishFilter(int shards) {
+        this.shards = shards;
+    }
+
+    /** True for a status that would replace its own connection's will. Remembers wills. */
+    public boolean followsItsWill(Publication publication) {
+        String publisher = publication.publisherId();
+        Topic topic = publication.message().topic();
+        if (!publication.retain() || publisher == null) {
+            return false;
+        }
+        if (publication.willOf() != null) {
+            wills.putLast(topic, Objects.requireNonNull(publication.sequence()).session());
+            if (wills.size() > PUBLISHERS_MAX) {
+                wills.pollFirstEntry();
+            }
+        } else if (publication.qos() != QoS.EXACTLY_ONCE && wills.get(topic) instanceof Long will) {
+            return will
+                    == Wills.originOf(
+                            ShardHash.shardOf(publisher, shards), publication.attachment());
+        }
+        return false;
+    }
+
+    /** Also notes the publisher's connection. A numbered message is deduplicated instead. */
     public boolean isStale(Publication publication) {
+        if (followsItsWill(publication)) {
+            return true;
+        }
         String publisher = publication.publisherId();
         long attachment = publication.attachment();
         if (publisher == null || attachment == 0 || publication.sequence() != null) {
