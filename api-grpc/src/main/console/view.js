@@ -30,10 +30,16 @@ export class View {
     this.#outcome.text = carried;
     carried = '';
     this.#loggedOut = loggedOut;
+    this.element.addEventListener('toggle', () => this.draw(), { capture: true });
   }
 
   get signal() {
     return this.#closed.signal;
+  }
+
+  /** Whether the last load failed. */
+  get isStale() {
+    return this.#stale !== '';
   }
 
   /** @param {string} name */
@@ -58,6 +64,8 @@ export class View {
   }
 
   #render() {
+    // Rows must not change under an open menu, or its actions would apply to another row.
+    if (this.element.querySelector(':popover-open')) return;
     const { text, failed } = this.#outcome;
     const errors = [this.#stale, failed ? text : ''].filter(Boolean);
     render(

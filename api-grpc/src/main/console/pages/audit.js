@@ -2,7 +2,8 @@
 /** @import { View } from '../view.js' */
 
 import { call } from '../api.js';
-import { address, badge, dateTime, name, visible } from '../parts/format.js';
+import { auditText, outcomeText, succeeded } from '../parts/audit-text.js';
+import { address, ago, badge, dateTime, name, note, visible } from '../parts/format.js';
 import { choice, field, form } from '../parts/forms.js';
 import { heading, missing, table } from '../parts/layout.js';
 import { Pager } from '../parts/pager.js';
@@ -17,13 +18,14 @@ const KINDS = {
 
 /** @type {Record<string, (event: AuditEvent) => unknown>} */
 const COLUMNS = {
-  Time: (each) => dateTime(each.time),
-  Caller: (each) =>
-    html`${each.caller ? name(each.caller) : 'unauthenticated'}<br><span class="quiet">${each.role} from ${visible(each.address)}</span>`,
-  Call: (each) => name(each.call),
-  Details: (each) => name(each.details.replace(/^\((.*)\)$/s, '$1')),
-  Outcome: (each) => badge(each.outcome === 'OK' ? 'good' : 'bad', each.outcome),
-  Node: (each) => each.node,
+  Event: (each) => {
+    const { action, rest } = auditText(each);
+    return html`<b>${each.caller ? name(each.caller) : 'An unauthenticated caller'}</b> ${action} ${note(rest)}`;
+  },
+  Time: (each) => [dateTime(each.time), note(ago(each.time))],
+  Outcome: (each) => badge(succeeded(each) ? 'good' : 'bad', outcomeText(each)),
+  From: (each) => [visible(each.address), note(`${each.role ? `role ${each.role}, ` : ''}on ${each.node}`)],
+  Request: (each) => html`<details><summary>${name(each.call)}</summary>${name(each.details)}</details>`,
 };
 
 /** @param {View} view */
@@ -32,7 +34,7 @@ export function audit(view) {
   const search = view.param('search');
   const pager = new Pager(
     view,
-    (paging) => call('InspectionService/ListAuditEvents', { kind, search, ...paging }),
+    (paging) => call('InspectionService/ListAuditEvents', { kind, search, excludeNameLists: !search, ...paging }),
     (page) => page.events,
   );
   const fields = [
@@ -47,8 +49,8 @@ export function audit(view) {
   view.show(
     () => html`${heading('Audit log')}
     <section>
-      ${query} ${missing(pager.page)} ${table('Audit events', pager.page?.events, COLUMNS, 'No events found.')} ${pager.controls()}
-      <p class="quiet">Each node keeps its recent events. Its log has the full history.</p>
+      ${query} ${missing(pager.page)} ${pager.summary('event')} ${table('Audit events', pager.page?.events, COLUMNS, 'No events found.')} ${pager.controls()}
+      <p class="quiet">Each node keeps its recent events. Its log has the full history. To see whether an import changed a user, search for the name.</p>
     </section>`,
   );
   view.load(pager.reload);

@@ -27,12 +27,12 @@ export function bans(view) {
     Created: (each) => ago(each.since),
     Expires: (each) => expiry(each.until),
     ...(may('BanService/LiftBan') && {
-      Actions: (each) => view.button('Lift', 'BanService/LiftBan', () => lift(each)),
+      Actions: (each) => view.button('Remove', 'BanService/LiftBan', () => lift(each)),
     }),
   };
   view.show(
     () => html`${heading('Bans', view.button('Add ban', 'BanService/AddBan', addBan))}
-    <section>${table('Bans', pager.page?.bans, columns, 'No active bans.')}${pager.controls()}</section>`,
+    <section>${pager.summary('ban')}${table('Bans', pager.page?.bans, columns, 'No active bans.')}${pager.controls()}</section>`,
   );
   view.poll(5000, pager.reload);
 }
@@ -58,7 +58,7 @@ export function addBan(clientId) {
 
 /** @param {Ban} ban */
 const lift = ({ kind, value }) =>
-  ask('Lift', html`Allow ${name(value)} to connect again?`, [], async () => {
+  ask('Remove', html`Allow ${name(value)} to connect again?`, [], async () => {
     await call('BanService/LiftBan', { kind, value });
-    return 'Ban lifted.';
+    return 'Ban removed.';
   });

@@ -3,7 +3,7 @@
 
 import { call } from '../api.js';
 import { ask } from '../parts/dialog.js';
-import { count, dateTime, name, visible } from '../parts/format.js';
+import { count, dateTime, expiry, name, visible } from '../parts/format.js';
 import { field, form } from '../parts/forms.js';
 import { heading, table } from '../parts/layout.js';
 import { Pager } from '../parts/pager.js';
@@ -27,17 +27,17 @@ export function changes(view) {
   });
   /** @type {Record<string, (change: RecordedChange) => unknown>} */
   const columns = {
+    Change: (each) => name(each.description),
     Time: (each) => dateTime(each.time),
     By: (each) => name(each.by),
-    Change: (each) => name(each.description),
-    'Kept until': (each) => dateTime(each.expires),
+    'Kept until': (each) => expiry(each.expires),
     Actions: (each) => view.button('Undo', UNDO, () => undo({ id: each.id, only: entry })),
   };
   view.show(
     () => html`${heading('Undo changes')}
     <section>
       <p class="quiet">Deleted users, groups and rules are restored with their secrets. Later changes are kept.</p>
-      ${search} ${table('Changes', pager.page?.changes, columns, 'No changes to undo.')} ${pager.controls()}
+      ${search} ${pager.summary('change')} ${table('Changes', pager.page?.changes, columns, 'No changes to undo.')} ${pager.controls()}
     </section>`,
   );
   view.load(pager.reload);

@@ -1,21 +1,35 @@
-/** @import { Client, ClientLimits, Decision, Explanation, ListQueueResponse } from 'carillon' */
+// A device's story: its state, why it was rejected or disconnected, its denials and its queue.
+/** @import { Client, ClientLimits, Explanation, ListQueueResponse } from 'carillon' */
 /** @import { View } from '../view.js' */
 
-import { call, may, Problem, seesPayloads } from '../api.js';
+import { call, may, seesPayloads } from '../api.js';
+import { clientActions, clientState } from '../parts/client-actions.js';
+import { headlineOf, loadStory, recentEvents } from '../parts/client-story.js';
 import { ask } from '../parts/dialog.js';
-import { decisions, explanation } from '../parts/explanation.js';
-import { address, ago, badge, bytes, count, duration, name, pairs, visible } from '../parts/format.js';
-import { button, choice, field, form, QOS } from '../parts/forms.js';
-import { facts, row, section, table } from '../parts/layout.js';
+import { explanation } from '../parts/explanation.js';
+import {
+  ago,
+  bytes,
+  count,
+  counted,
+  dateTime,
+  duration,
+  name,
+  nodeLink,
+  pairs,
+  userLink,
+  visible,
+} from '../parts/format.js';
+import { button, field, form } from '../parts/forms.js';
+import { facts, heading, missing, section, table } from '../parts/layout.js';
 import { Payloads } from '../parts/payload.js';
 import { html } from '../toolkit.js';
-import { addBan } from './bans.js';
 
 /** @param {View} view */
 export function client(view) {
   const clientId = view.param('id');
   const payloads = new Payloads(() => view.draw());
-  /** @type {{ client: Client | undefined, limits: ClientLimits, disconnects: Decision[] } | undefined} */
+  /** @type {{ client: Client | undefined, limits: ClientLimits } | undefined} */
   let known;
   /** @type {ListQueueResponse | undefined} */
   let queue;
@@ -24,15 +38,8 @@ export function client(view) {
   let answer;
 
   async function load() {
-    const [found, limits, { disconnects }] = await Promise.all([
-      call('ClientService/GetClient', { clientId }).catch((error) => {
-        if (error instanceof Problem && error.code === 'NOT_FOUND') return undefined;
-        throw error;
-      }),
-      call('ClientService/GetClientLimits'),
-      call('DiagnosisService/ListDisconnects', { clientId }),
-    ]);
-    known = { client: found, limits, disconnects };
+    const [found, limits] = await Promise.all([loadStory(clientId), call('ClientService/GetClientLimits')]);
+    known = { client: found, limits };
     queue =
       found?.session &&
       (await call('ClientService/ListQueue', { clientId, pageSize: 20, pageToken, payloads: seesPayloads() }));
@@ -53,77 +60,25 @@ export function client(view) {
       }),
   );
 
-  view.show(
-    () => html`<div class="row heading">
-        <h1>${name(clientId)}</h1>
-        ${known ? state(known.client) : ''} ${actions(view, clientId, known?.client)}
-      </div>
-      ${section('Explain', html`${explain}${answer ? explanation(answer) : ''}`)}
-      ${known?.client ? details(view, known.client, known.limits) : ''}
-      ${queue ? section('Queue', waiting(queue, payloads, pageToken, turn)) : ''}
-      ${section('Recent disconnects', decisions('Disconnects', known?.disconnects, 'No recent disconnects.'))}`,
-  );
+  view.show(() => {
+    const found = known?.client;
+    const queued = found?.queue?.messages;
+    const state = known && !found?.history?.sessionUnknown ? clientState(found) : '';
+    return [
+      heading(html`${name(clientId)} ${state}`, known && clientActions(view, clientId, found)),
+      missing(found?.history),
+      known && headlineOf(found),
+      found?.history && recentEvents(found.history),
+      known && (found?.connection || found?.session) ? details(view, found, known.limits) : '',
+      queue &&
+        section('Queue', [
+          Number(queued) ? html`<p class="total">${counted(queued, 'message')}</p>` : '',
+          waiting(queue, payloads, pageToken, turn),
+        ]),
+      section('Explain', html`${explain}${answer ? explanation(answer) : ''}`),
+    ];
+  });
   view.poll(3000, load);
-}
-
-/** @param {Client | undefined} found */
-const state = (found) =>
-  found?.internal
-    ? badge('quiet', 'internal')
-    : found?.connection
-      ? badge('good', 'connected')
-      : badge('quiet', found ? 'offline' : 'not connected, no session');
-
-/**
- * @param {View} view
- * @param {string} clientId
- * @param {Client | undefined} found
- */
-function actions(view, clientId, found) {
-  const disconnect = () =>
-    ask(
-      'Disconnect',
-      html`Disconnect ${name(clientId)}? Its last will is published, and it may reconnect.`,
-      [],
-      async () => {
-        await call('ClientService/DisconnectClient', { clientId });
-        return 'Client disconnected.';
-      },
-    );
-  const purge = () =>
-    ask('Purge', html`Drop the queued messages of ${name(clientId)}? Messages in flight are kept.`, [], async () => {
-      const { droppedMessages } = await call('ClientService/PurgeQueue', { clientId });
-      return `Queue purged. Messages dropped: ${count(droppedMessages)}.`;
-    });
-  const remove = () =>
-    ask(
-      'Delete',
-      html`Disconnect ${name(clientId)} and delete its subscriptions and queued messages?`,
-      [],
-      async () => {
-        const { droppedMessages } = await call('ClientService/DeleteSession', { clientId });
-        return `Session deleted. Messages dropped: ${count(droppedMessages)}.`;
-      },
-    );
-  const subscribe = () =>
-    ask(
-      'Subscribe',
-      html`Subscribe ${name(clientId)}? Messages are queued while it is offline.`,
-      [field('Filter', 'filter', { required: true }), choice('QoS', 'qos', QOS, '1')],
-      async (get) => {
-        await call('ClientService/AddSubscription', { clientId, filter: get('filter'), qos: Number(get('qos')) });
-        return 'Subscription added.';
-      },
-    );
-  const persistent = !found || (found.session && !found.internal);
-  return row(
-    may('DiagnosisService/Trace') ? html`<a href=${address('trace', { client: clientId })}>Trace</a>` : '',
-    found?.connection && view.button('Disconnect', 'ClientService/DisconnectClient', disconnect),
-    found?.session && view.button('Purge queue', 'ClientService/PurgeQueue', purge),
-    found?.session && !found.internal ? view.button('Delete session', 'ClientService/DeleteSession', remove) : '',
-    persistent ? view.button('Add subscription', 'ClientService/AddSubscription', subscribe) : '',
-    view.button('Ban', 'BanService/AddBan', () => addBan(clientId)),
-  );
 }
 
 /**
@@ -138,10 +93,10 @@ function details(
 ) {
   const connected = connection
     ? facts({
-        Since: ago(connection.since),
+        Since: html`${dateTime(connection.since)}, ${ago(connection.since)}`,
         Address: connection.address,
-        Node: `${connection.node}, listener ${connection.listener}`,
-        User: connection.userName && name(connection.userName),
+        Node: html`${nodeLink(connection.node)}, listener ${connection.listener}`,
+        User: userLink(connection.userName),
         Protocol: connection.protocol,
         TLS: connection.tls,
         Certificate: connection.certificate && name(connection.certificate),
@@ -155,7 +110,7 @@ function details(
   const kept = facts({
     Type: session ? 'persistent' : 'clean',
     Shard: session && `${session.shard}, leader ${session.node}`,
-    User: session?.userName && name(session.userName),
+    User: session && userLink(session.userName),
     Expires: session && (session.expiry ? `${duration(session.expiry)} after disconnect` : 'never'),
     Disconnected: ago(session?.awaySince),
     'Last will': will && html`${name(will.topic)}, ${bytes(will.payloadBytes)} at QoS ${will.qos}`,
@@ -193,9 +148,9 @@ function details(
     'No subscriptions.',
   );
   return html`<div class="columns">
-      ${section('Connection', connected)} ${section('Session', kept)} ${section('Limits', bounds)}
+      ${section('Connection', connected)} ${section('Session', kept)} ${section('Queue and limits', bounds)}
     </div>
-    ${section('Subscriptions', filters)}`;
+    ${section('Subscriptions', [subscriptionCount ? html`<p class="total">${counted(subscriptionCount, 'subscription')}</p>` : '', filters])}`;
 }
 
 /**

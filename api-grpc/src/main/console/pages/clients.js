@@ -1,79 +1,140 @@
-/** @import { Client } from 'carillon' */
+/** @import { Client, Given, ListClientsRequest } from 'carillon' */
 /** @import { View } from '../view.js' */
 
-import { call } from '../api.js';
-import { address, ago, badge, bytes, clientLink, count, name } from '../parts/format.js';
+import { call, may } from '../api.js';
+import { clientActions, clientState } from '../parts/client-actions.js';
+import { address, ago, bytes, clientLink, count, name, nodeLink, note } from '../parts/format.js';
 import { choice, field, form, pattern } from '../parts/forms.js';
-import { missing, table } from '../parts/layout.js';
-import { Pager } from '../parts/pager.js';
+import { heading, missing, table } from '../parts/layout.js';
+import { PAGE_SIZE, Pager } from '../parts/pager.js';
 import { html } from '../toolkit.js';
 
-const PARAMS = ['id', 'user', 'state', 'sort'];
+const PARAMS = ['id', 'user', 'address', 'node', 'state', 'connected', 'from', 'until', 'sort'];
+
+/** Seconds; negative for connections that are older. */
+const PERIODS = {
+  'any time': '',
+  'in the last minute': '60',
+  'in the last 15 minutes': '900',
+  'in the last hour': '3600',
+  'in the last 24 hours': '86400',
+  'over an hour ago': '-3600',
+  'over 24 hours ago': '-86400',
+  'between…': 'between',
+};
 
 /** @param {View} view */
 export function clients(view) {
+  const byQueue = view.param('sort') === 'queue';
+  // Their IDs begin with $, so internal queues would fill the first page.
+  const internal = view.param('id').startsWith('$') || view.param('user').startsWith('$');
+  let filters = filtersOf(view);
+  const { clientId, userName, state, ...ofConnection } = filters;
   const pager = new Pager(
     view,
-    (paging) => find(view, paging),
+    (paging) =>
+      byQueue
+        ? call('ClientService/ListLargestQueues', { clientId, userName, state, limit: paging.pageSize })
+        : call('ClientService/ListClients', { ...filters, excludeInternal: !internal, ...paging }),
     (page) => page.clients,
+    internal ? undefined : () => call('ClientService/CountClients', filters),
   );
+  const time = (/** @type {string} */ label, /** @type {string} */ key) =>
+    field(label, key, { type: 'datetime-local', value: view.param(key) && localTime(view.param(key)) });
   const fields = [
     field('Client ID', 'id', { value: view.param('id'), hint: 'substring, or sensor-*' }),
     field('User', 'user', { value: view.param('user') }),
+    field('Address', 'address', { value: view.param('address'), hint: '10.1.2.3, or 10.1.0.0/16' }),
+    field('Node', 'node', { value: view.param('node') }),
+    html`<hr>`,
     choice('State', 'state', { any: '', connected: 'CONNECTED', offline: 'AWAY' }, view.param('state')),
+    choice('Connected', 'connected', PERIODS, view.param('connected')),
+    html`<div class="row if-between">${time('From', 'from')}${time('Until', 'until')}</div>`,
     choice('Sort by', 'sort', { 'client ID': '', 'largest queue': 'queue' }, view.param('sort')),
   ];
+  const search = form('Search', fields, (get) => {
+    // The address has UTC, so that it means the same to a colleague in another time zone.
+    const utc = (/** @type {string} */ key) =>
+      get('connected') === 'between' && get(key) ? new Date(get(key)).toISOString() : '';
+    const values = Object.fromEntries(PARAMS.map((each) => [each, get(each)]));
+    const next = address('clients', { ...values, from: utc('from'), until: utc('until') });
+    filters = filtersOf(view);
+    if (next === location.hash) pager.turn();
+    location.hash = next;
+  });
+  const id = view.param('id');
+  const story = html`<p>A client without a connection or session is not listed. <a href=${address('client', { id })}>See what happened to ${name(id)}</a>.</p>`;
 
-  view.show(
-    () => html`<h1>Clients</h1>
+  view.show(() => {
+    const found = pager.page?.clients;
+    const none = byQueue
+      ? 'No messages are queued.'
+      : view.params.size
+        ? 'No matching clients.'
+        : 'No client is connected or has a persistent session.';
+    return html`${heading('Clients', html`<a href=${address('clients', { id: '$*' })}>Internal queues</a>`)}
       <section>
-        ${form('Search', fields, (get) => {
-          const next = address('clients', Object.fromEntries(PARAMS.map((each) => [each, get(each)])));
-          if (next === location.hash) pager.turn();
-          location.hash = next;
-        })}
-        ${missing(pager.page)} ${list(pager.page?.clients)} ${pager.controls()}
-        <p><a href=${address('clients', { id: '$*' })}>Internal queues</a></p>
-      </section>`,
-  );
-  pager.turn();
+        ${search} ${missing(pager.page)}
+        ${byQueue && Object.values(ofConnection).some(Boolean) ? html`<p class="notice warn">Sorting by queue ignores the address, node and connection time.</p>` : ''}
+        ${byQueue && found?.length === PAGE_SIZE ? html`<p class="total">the ${PAGE_SIZE} largest queues</p>` : pager.summary(byQueue || internal ? 'queue' : 'client')}
+        ${clientTable(view, found, none)} ${pager.controls()}
+        ${found?.length === 0 && /^[^*]+$/.test(id) ? story : ''}
+      </section>`;
+  });
+  view.load(pager.reload);
+}
+
+/** @param {string} time as the value of a datetime-local field */
+function localTime(time) {
+  const date = new Date(time);
+  return date.toJSON() ? new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 16) : '';
+}
+
+/**
+ * A whole IP address or a network is matched exactly; other text is the start of HOST:PORT.
+ * @param {string} text
+ */
+export function addressFilter(text) {
+  const exact = /^(\d+(\.\d+){3}|[\da-f]*(:[\da-f]*){2,7})$|\//i.test(text);
+  return exact ? { network: text } : { address: text === '' || /[*]|:\d+$/.test(text) ? text : `${text}*` };
 }
 
 /**
  * @param {View} view
- * @param {{ pageToken: string, pageSize: number }} paging
+ * @returns {Given<Omit<ListClientsRequest, 'pageSize' | 'pageToken'>>}
  */
-async function find(view, paging) {
-  const state = /** @type {const} */ (['CONNECTED', 'AWAY']).find((each) => each === view.param('state'));
-  const wanted = { clientId: pattern(view.param('id')), userName: pattern(view.param('user')), state };
-  if (view.param('sort') === 'queue') {
-    return call('ClientService/ListLargestQueues', { ...wanted, limit: paging.pageSize });
-  }
-  // Their IDs begin with $, so internal queues would fill the first page.
-  const excludeInternal = !wanted.clientId && !wanted.userName;
-  return call('ClientService/ListClients', { ...wanted, excludeInternal, ...paging });
+function filtersOf(view) {
+  const seconds = Number(view.param('connected'));
+  const edge = seconds ? new Date(Date.now() - Math.abs(seconds) * 1000).toISOString() : undefined;
+  return {
+    clientId: pattern(view.param('id')),
+    userName: pattern(view.param('user')),
+    state: /** @type {const} */ (['CONNECTED', 'AWAY']).find((each) => each === view.param('state')),
+    node: view.param('node'),
+    ...addressFilter(view.param('address').trim()),
+    connectedAfter: seconds > 0 ? edge : view.param('from') || undefined,
+    connectedBefore: seconds < 0 ? edge : view.param('until') || undefined,
+  };
 }
 
-/** @param {Client[] | undefined} all */
-const list = (all) =>
+/**
+ * @param {View} view
+ * @param {Client[] | undefined} all
+ * @param {string} none
+ */
+export const clientTable = (view, all, none, label = 'Clients') =>
   table(
-    'Clients',
+    label,
     all,
     {
       Client: (each) => clientLink(each.clientId),
-      State: (each) =>
-        each.internal
-          ? badge('quiet', 'internal')
-          : each.connection
-            ? badge('good', 'connected')
-            : badge('quiet', 'offline'),
-      Since: (each) => ago(each.connection?.since ?? each.session?.awaySince),
+      State: (each) => [clientState(each), note(ago(each.connection?.since ?? each.session?.awaySince))],
       User: (each) => name(each.connection?.userName ?? each.session?.userName ?? ''),
-      Address: (each) => each.connection?.address,
-      Node: (each) => each.connection?.node ?? each.session?.node,
-      Protocol: (each) => each.connection?.protocol,
+      Address: ({ connection }) => connection && [connection.address, note(`MQTT ${connection.protocol}`)],
+      Node: (each) => nodeLink(each.connection?.node ?? ''),
       '>Subscriptions': (each) => count(each.subscriptionCount),
-      '>Queued': (each) => `${count(each.queue?.messages)} (${bytes(each.queue?.bytes)})`,
+      '>Queued': ({ queue }) => [count(queue?.messages), note(Number(queue?.bytes) && bytes(queue?.bytes))],
+      ...(may('ClientService/DisconnectClient') && { Actions: (each) => clientActions(view, each.clientId, each) }),
     },
-    'No matching clients.',
+    none,
   );

@@ -4,7 +4,8 @@
 import { call, may } from '../api.js';
 import { ask } from '../parts/dialog.js';
 import { ago, bytes, count, name, visible } from '../parts/format.js';
-import { row, table } from '../parts/layout.js';
+import { heading, table } from '../parts/layout.js';
+import { actions } from '../parts/menu.js';
 import { Pager } from '../parts/pager.js';
 import { Payloads } from '../parts/payload.js';
 import { html } from '../toolkit.js';
@@ -20,7 +21,8 @@ export function deadLetters(view) {
   const payloads = may('DeadLetterService/GetDeadLetter') ? new Payloads(() => view.draw()) : undefined;
   const pager = new Pager(
     view,
-    (paging) => call('DeadLetterService/ListDeadLetters', { kind, name: owner, payloads: !!payloads, ...paging }),
+    (paging, counting) =>
+      call('DeadLetterService/ListDeadLetters', { kind, name: owner, payloads: !!payloads && !counting, ...paging }),
     (page) => page.deadLetters,
   );
 
@@ -40,12 +42,12 @@ export function deadLetters(view) {
   }
 
   /** @param {string} id empty for all */
-  function actions(id) {
+  function buttons(id) {
     const question = `Permanently delete ${id ? `dead letter ${id}` : 'all dead letters'} of ${owner}?`;
-    return row(
+    return [
       view.button(id ? 'Replay' : 'Replay all', REPLAY, () => change(REPLAY, id)),
       view.button(id ? 'Purge' : 'Purge all', PURGE, () => ask('Delete', question, [], () => change(PURGE, id))),
-    );
+    ];
   }
 
   /** @type {Record<string, (letter: DeadLetter) => unknown>} */
@@ -57,14 +59,14 @@ export function deadLetters(view) {
     Reason: (each) => visible(each.reason),
     Payload: ({ message }) =>
       payloads?.show(message?.payload ?? '', message?.payloadBytes) ?? bytes(message?.payloadBytes),
-    ...(may(REPLAY) && { Actions: (each) => actions(each.id) }),
+    ...(may(REPLAY) && { Actions: (each) => actions(`dead letter ${each.id}`, ...buttons(each.id)) }),
   };
 
   view.show(
-    () => html`<h1>Dead letters of ${name(owner)}</h1>
+    () => html`${heading(html`Dead letters of ${name(owner)}`)}
       <section>
-        ${pager.page?.deadLetters.length ? html`<div class="row">${actions('')}${payloads?.chooser()}</div>` : ''}
-        ${table('Dead letters', pager.page?.deadLetters, columns, 'No dead letters.')}
+        ${pager.page?.deadLetters.length ? html`<div class="row">${buttons('')}${payloads?.chooser()}</div>` : ''}
+        ${pager.summary('dead letter')} ${table('Dead letters', pager.page?.deadLetters, columns, 'No dead letters.')}
         ${pager.controls()}
       </section>`,
   );

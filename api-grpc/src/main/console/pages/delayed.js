@@ -20,7 +20,8 @@ export function delayed(view) {
   let selection = {};
   const pager = new Pager(
     view,
-    (paging) => call('DelayedService/ListDelayed', { payloads: !!payloads, ...selection, ...paging }),
+    (paging, counting) =>
+      call('DelayedService/ListDelayed', { payloads: !!payloads && !counting, ...selection, ...paging }),
     (page) => page.messages,
   );
   const search = form('Search', [field('Topic filter', 'filter'), field('User', 'user')], (get) => {
@@ -42,7 +43,7 @@ export function delayed(view) {
       <section>
         ${search}
         ${Object.keys(selection).length ? view.button('Delete matching', PURGE, () => purge(selection)) : ''}
-        ${missing(pager.page)}
+        ${missing(pager.page)} ${pager.summary('message')}
         ${table('Delayed messages', pager.page?.messages, columns, 'No pending messages.')}${pager.controls()}
       </section>`,
   );

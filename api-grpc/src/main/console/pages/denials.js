@@ -2,21 +2,32 @@
 /** @import { View } from '../view.js' */
 
 import { call } from '../api.js';
-import { address, count, dateTime, name, visible } from '../parts/format.js';
+import { address, ago, clientLink, count, dateTime, name, nodeLink, note, userLink, visible } from '../parts/format.js';
 import { field, form } from '../parts/forms.js';
-import { heading, missing, section, table } from '../parts/layout.js';
+import { heading, missing, section, table, total } from '../parts/layout.js';
 import { html } from '../toolkit.js';
 
 /** @type {Record<string, (denial: ClientDenial) => unknown>} */
 const COLUMNS = {
-  Last: (each) => dateTime(each.time),
-  '>Times': (each) => count(each.times),
-  Client: (each) => html`${name(each.clientId)}<br><span class="quiet">${visible(each.address)}</span>`,
-  User: (each) => (each.user ? name(each.user) : 'anonymous'),
+  Client: (each) => [each.clientId ? clientLink(each.clientId) : 'no client ID', note(visible(each.address))],
+  Cause: (each) => visible(each.cause),
   Action: (each) => html`${each.action} ${name(each.topic)}`,
-  Cause: (each) => name(each.cause),
-  Node: (each) => each.node,
+  User: (each) => userLink(each.user) || 'anonymous',
+  Last: (each) => [
+    dateTime(each.time),
+    note([ago(each.time), Number(each.times) > 1 ? `, ${count(each.times)} times` : '']),
+  ],
+  Node: (each) => nodeLink(each.node),
 };
+
+/** The most that the API returns of each kind. */
+const ROWS_MAX = 100;
+
+/**
+ * @param {string} label
+ * @param {ClientDenial[] | undefined} rows
+ */
+export const denialTable = (label, rows) => table(label, rows, COLUMNS, 'None found.');
 
 /** @param {View} view */
 export function denials(view) {
@@ -33,15 +44,17 @@ export function denials(view) {
    */
   function list(title, logins) {
     const rows = found?.denials.filter((each) => (each.action === 'connect') === logins);
-    return section(title, table(title, rows, COLUMNS, 'None found.'));
+    const length =
+      rows?.length === ROWS_MAX ? html`<p class="total">the newest ${ROWS_MAX}</p>` : total(rows, 'denial');
+    return section(title, [length, denialTable(title, rows)]);
   }
   view.show(
     () => html`${heading('Denials')}
     <section>
       ${query} ${missing(found)}
-      <p class="quiet">Each node keeps its recent denials until it restarts. Failed TLS handshakes are only in its log.</p>
+      <p class="quiet">Each node keeps its recent denials until it restarts. Failed TLS handshakes are counted under <a href="#/problems">Problems</a>, and detailed in its log.</p>
     </section>
-    ${list('Denied operations', false)} ${list('Rejected logins', true)}`,
+    ${list('Rejected logins', true)} ${list('Denied operations', false)}`,
   );
   view.poll(5000, async () => {
     found = await call('DiagnosisService/ListDenials', { search });

@@ -6,7 +6,8 @@ import { ask } from '../parts/dialog.js';
 import { address, badge, name, rulesLink, visible } from '../parts/format.js';
 import { field, form, pattern } from '../parts/forms.js';
 import { committed, reviewChange } from '../parts/impact.js';
-import { heading, row, table } from '../parts/layout.js';
+import { heading, table } from '../parts/layout.js';
+import { actions } from '../parts/menu.js';
 import { Pager } from '../parts/pager.js';
 import { html } from '../toolkit.js';
 
@@ -26,8 +27,9 @@ export function groups(view) {
     pager.turn();
   });
   /** @param {UserGroup} group */
-  const actions = (group) =>
-    row(
+  const buttons = (group) =>
+    actions(
+      group.name,
       view.button('Edit', PUT, () => edit(group)),
       view.button(group.disabled ? 'Enable' : 'Disable', PUT, () => toggle(group)),
       group.revision === '0' ? '' : view.button('Delete', DELETE, () => remove(group)),
@@ -40,11 +42,11 @@ export function groups(view) {
     Description: (each) => visible(each.description),
     Users: (each) => html`<a href=${address('users', { group: each.name })}>Members</a>`,
     ACL: (each) => rulesLink({ group: each.name }, each.rules.length),
-    ...(may(PUT) && { Actions: actions }),
+    ...(may(PUT) && { Actions: buttons }),
   };
   view.show(
     () => html`${heading('Groups', view.button('Add group', PUT, edit))}
-    <section>${search} ${table('Groups', pager.page?.groups, columns, 'No groups found.')} ${pager.controls()}</section>`,
+    <section>${search} ${pager.summary('group')} ${table('Groups', pager.page?.groups, columns, 'No groups found.')} ${pager.controls()}</section>`,
   );
   view.load(pager.reload);
 }

@@ -2,8 +2,8 @@
 /** @import { View } from '../view.js' */
 
 import { call } from '../api.js';
-import { badge, dateTime, name, span, visible } from '../parts/format.js';
-import { heading, missing, section, table } from '../parts/layout.js';
+import { badge, expiry, name, nodeLink, note, span, visible } from '../parts/format.js';
+import { heading, missing, section, table, total } from '../parts/layout.js';
 import { html } from '../toolkit.js';
 
 const WARNING_SECONDS = 30 * 86_400;
@@ -17,22 +17,25 @@ const USES = {
 /** @type {Record<string, (listener: NodeListener) => unknown>} */
 const LISTENERS = {
   Listener: (each) => name(each.name),
-  Node: (each) => each.node,
+  Node: (each) => nodeLink(each.node),
   Protocol: (each) => each.type,
   Address: (each) => [name(each.address), each.behindProxy ? ' behind a proxy' : ''],
-  Encryption: (each) => (each.tls ? badge('good', 'encrypted') : badge('quiet', 'none')),
+  Encryption: (each) => (each.tls ? badge('good', 'encrypted') : badge('quiet', 'plaintext')),
   'Client certificates': (each) => each.clientAuth,
 };
 
 /** @type {Record<string, (certificate: NodeCertificate) => unknown>} */
 const CERTIFICATES = {
-  'Used by': (each) => html`${name(each.section)}<br><span class="quiet">${USES[each.use]}</span>`,
+  'Used by': (each) => html`${name(each.section)}${note(USES[each.use])}`,
   State: validity,
-  'Valid until': (each) => dateTime(each.validUntil),
-  Subject: (each) => html`${name(each.subject)}<br><span class="quiet">${visible(each.names.join(', '))}</span>`,
+  'Valid until': (each) => expiry(each.validUntil),
+  Subject: (each) => html`${name(each.subject)}${note(visible(each.names.join(', ')))}`,
   Issuer: (each) => name(each.issuer),
   Nodes: (each) => each.node,
 };
+
+/** @param {NodeCertificate[] | undefined} all */
+export const certificateTable = (all) => table('Certificates', all, CERTIFICATES, 'No TLS certificate is configured.');
 
 /** @param {View} view */
 export function listeners(view) {
@@ -41,11 +44,14 @@ export function listeners(view) {
   view.show(() => [
     heading('Listeners and certificates'),
     missing(found),
-    section(
-      'Certificates',
-      table('Certificates', found && distinct(found.certificates), CERTIFICATES, 'No TLS certificate is configured.'),
-    ),
-    section('Listeners', table('Listeners', found?.listeners, LISTENERS, 'No listener is open.')),
+    section('Certificates', [
+      total(found && distinct(found.certificates), 'certificate'),
+      certificateTable(found && distinct(found.certificates)),
+    ]),
+    section('Listeners', [
+      total(found?.listeners, 'listener'),
+      table('Listeners', found?.listeners, LISTENERS, 'No listener is open.'),
+    ]),
     html`<p class="quiet">Read-only: each node’s configuration defines them. Renewed certificate files are reloaded automatically.</p>`,
   ]);
   view.poll(10_000, async () => {

@@ -1,217 +1,136 @@
-/** @import { AccessSettings, Bridge, Cluster, Finding, History, Node, Shard, Sink } from 'carillon' */
+// Is the cluster healthy, and what has changed?
+/** @import { AccessSettings, AuditEvent, Cluster, History_Sample } from 'carillon' */
 /** @import { View } from '../view.js' */
 
-import { call } from '../api.js';
-import { Chart } from '../parts/chart.js';
-import { ask } from '../parts/dialog.js';
-import { ago, badge, brief, bytes, count } from '../parts/format.js';
-import { section, table } from '../parts/layout.js';
-import { loopbackNotice } from '../parts/loopback.js';
-import { runbookLink, warningLinks } from '../parts/warning-links.js';
+import { call, may } from '../api.js';
+import { finalizeButton, nodeState } from '../parts/cluster.js';
+import { brief, count, counted, nodeLink } from '../parts/format.js';
+import { loadCluster, verdict } from '../parts/health.js';
+import { HistoryCharts, TRAFFIC } from '../parts/history-charts.js';
+import { loopbackAdvice } from '../parts/loopback.js';
+import { headline, problemLinks, problemList } from '../parts/problem.js';
+import { changesOf, timeline } from '../parts/timeline.js';
 import { html } from '../toolkit.js';
 
-/** @typedef {{ cluster: Cluster, shards: Shard[], history: History, sinks: Sink[], bridges: Bridge[], access?: AccessSettings, errors: string[] }} State */
+const PROBLEMS_IN_FULL = 2;
+const LINES_MAX = 4;
+const CHANGES_MAX = 7;
+const AUDIT = 'InspectionService/ListAuditEvents';
+
+/** Each read of the audit log is itself logged. */
+const EXTRAS_MILLIS = 60_000;
 
 /** @param {View} view */
 export function overview(view) {
-  const messages = new Chart(['in', 'out', 'dropped'], view.signal);
-  const connections = new Chart(['connections'], view.signal);
-  /** @type {State | undefined} */
-  let state;
+  const charts = new HistoryCharts(view, TRAFFIC);
+  /** @type {Cluster | undefined} */
+  let cluster;
+  /** @type {AccessSettings | undefined} */
+  let access;
+  /** @type {AuditEvent[]} */
+  let audit = [];
+  let extrasAt = 0;
 
-  view.show(
-    () => html`<h1>Overview</h1>
-      ${state ? html`${health(state)}${upgrade(view, state.cluster)}${security(state)}${loopbackNotice(state.cluster)}${tiles(state)}${degraded(state)}` : ''}
-      <div class="columns">
-        ${section('Messages per second', messages.element)} ${section('Connections', connections.element)}
-      </div>
-      ${section('Nodes', nodes(state?.cluster.nodes))} ${state ? zones(state.cluster) : ''}`,
-  );
-  view.poll(2500, async () => {
-    /** @type {string[]} */
-    const errors = [];
-    /**
-     * These calls may need a quorum; their failure must not hide the cluster's state.
-     * @param {Error} error
-     */
-    const optional = (error) => void errors.push(`Status incomplete: ${error.message}`);
-    const [cluster, { shards }, history, sinks, bridges, access] = await Promise.all([
-      call('ClusterService/GetCluster'),
-      call('ClusterService/ListShards'),
-      call('DiagnosisService/GetHistory'),
-      call('SinkService/ListSinks').catch(optional),
-      call('BridgeService/ListBridges').catch(optional),
-      call('AclService/GetAccessSettings').catch(optional),
+  /** These may need a quorum, so the page neither waits for them nor fails with them. */
+  async function loadExtras() {
+    extrasAt = Date.now();
+    const [settings, changes] = await Promise.all([
+      call('AclService/GetAccessSettings').catch(() => undefined),
+      may(AUDIT) ? call(AUDIT, { kind: 'CHANGE', excludeNameLists: true }).catch(() => undefined) : undefined,
     ]);
-    state = { cluster, shards, history, sinks: sinks?.sinks ?? [], bridges: bridges?.bridges ?? [], access, errors };
-    const { samples } = history;
-    const seconds = samples.map((each) => Date.parse(each.time ?? '') / 1000);
-    messages.set(seconds, [
-      samples.map((each) => each.messagesInPerSecond),
-      samples.map((each) => each.messagesOutPerSecond),
-      samples.map((each) => each.droppedPerSecond),
-    ]);
-    connections.set(seconds, [samples.map((each) => Number(each.connections))]);
+    access = settings ?? access;
+    audit = changes?.events.filter((each) => Date.now() - Date.parse(each.time ?? '') < 86_400_000) ?? audit;
+    view.draw();
+  }
+
+  view.show(() => {
+    const changes = changesOf(charts.events, cluster?.endedProblems ?? [], audit);
+    return html`<h1 class="unseen">Overview</h1>
+      <div class="overview">
+        <div>
+          ${health(view, cluster, access)} ${cluster ? tiles(cluster, charts.history?.samples.at(-1)) : ''} ${charts.render()}
+        </div>
+        <div>
+          <section class="changes">
+            <h2>What changed</h2>
+            ${charts.history ? timeline(changes.slice(0, CHANGES_MAX)) : html`<p class="quiet">Loading…</p>`}
+            <span class="links"><a href="#/problems">Past problems</a>${may(AUDIT) ? html`<a href="#/audit">All changes</a>` : ''}</span>
+          </section>
+          ${cluster ? nodes(cluster) : ''}
+        </div>
+      </div>`;
   });
-}
-
-/**
- * @param {Shard} shard
- * @param {Cluster} cluster
- */
-const inSync = (shard, cluster) =>
-  shard.leader !== '' &&
-  shard.replicas.length >= cluster.replicas &&
-  shard.replicas.every((each) => each.inSync && each.reachable);
-
-/** @param {Finding} finding */
-const warning = ({ id, severity, nodes, message, fix }) =>
-  html`${severity === 'CRITICAL' ? html`<b>Critical:</b> ` : ''}${nodes.length ? `${nodes.join(', ')}: ` : ''}${message}
-    <br />Fix: ${fix} ${warningLinks(id)}`;
-
-/**
- * The cluster's warnings, followed by the details that other calls report.
- * @param {State} state
- */
-function problems({ cluster, shards, sinks, bridges, errors }) {
-  /** @param {string} id */
-  const warns = (id) => cluster.warnings.some((each) => each.id === id);
-  const unavailable = shards.filter((each) => !hasQuorum(each)).length;
-  const leaderless = shards.filter((each) => hasQuorum(each) && !each.leader).length;
-  const behind = shards.filter((each) => each.leader && hasQuorum(each) && !inSync(each, cluster)).length;
-  return [
-    ...cluster.warnings.map(warning),
-    unavailable && !warns('CarillonShardsWithoutQuorum')
-      ? html`Shards without quorum: ${unavailable}. ${warningLinks('CarillonShardsWithoutQuorum')}`
-      : '',
-    leaderless && !warns('CarillonShardWithoutLeader')
-      ? html`Shards without a leader: ${leaderless}. ${warningLinks('CarillonShardWithoutLeader')}`
-      : '',
-    ...cluster.nodes.flatMap((node) =>
-      [...(node.state === 'NOT_READY' ? [] : node.notReady), ...node.warnings, ...node.differingSettings].map(
-        (text) => `${node.name}: ${text}`,
-      ),
-    ),
-    behind ? html`Under-replicated shards: ${behind}. ${runbookLink('Under-replicated shards')}` : '',
-    ...sinks
-      .filter((sink) => sink.state === 'FAILING' || sink.state === 'NOT_CONFIGURED')
-      .map((sink) => html`<a href="#/sinks">Sink ${sink.name}</a>: ${sink.problem || 'not writing'}`),
-    ...bridges
-      .filter((bridge) => !bridge.connected && !bridge.paused)
-      .map((bridge) => html`<a href="#/sinks">Bridge ${bridge.name}</a>: ${bridge.problem || 'disconnected'}`),
-    ...errors,
-  ].filter(Boolean);
-}
-
-/** @param {State} state */
-function health(state) {
-  const all = problems(state);
-  return html`<div class="verdict ${all.length ? 'bad' : 'good'}" role="status">
-    <strong>${all.length ? 'Needs attention' : 'Healthy'}</strong>
-    ${all.length ? html`<ul>${all.map((each) => html`<li>${each}</li>`)}</ul>` : ''}
-  </div>`;
-}
-
-/** @param {Shard} shard */
-const hasQuorum = ({ replicas }) => 2 * replicas.filter((each) => each.reachable).length > replicas.length;
-
-/** @param {State} state */
-function degraded({ cluster, shards }) {
-  const all = shards
-    .filter((each) => !inSync(each, cluster))
-    .sort((a, b) => Number(hasQuorum(a)) - Number(hasQuorum(b)));
-  /** @type {Record<string, (shard: Shard) => unknown>} */
-  const columns = {
-    Shard: (each) => each.number,
-    State: (each) =>
-      hasQuorum(each) ? badge('warn', each.leader ? 'under-replicated' : 'no leader') : badge('bad', 'no quorum'),
-    Leader: (each) => each.leader,
-    Replicas: ({ replicas, leader }) =>
-      replicas
-        .map((each) => `${each.node} (${each.reachable ? (each.inSync || !leader ? 'up' : 'lagging') : 'down'})`)
-        .join(', '),
-  };
-  return all.length
-    ? section('Degraded shards', html`<div class="short">${table('Degraded shards', all, columns, '')}</div>`)
-    : '';
+  view.poll(2500, async () => {
+    if (Date.now() - extrasAt > EXTRAS_MILLIS) loadExtras();
+    cluster = await loadCluster();
+    await charts.load([...cluster.warnings, ...cluster.endedProblems]);
+  });
 }
 
 /**
  * @param {View} view
- * @param {Cluster} cluster
+ * @param {Cluster | undefined} cluster
+ * @param {AccessSettings | undefined} access
  */
-function upgrade(view, { featureLevel, maxFeatureLevel, nodes }) {
-  if (!nodes.some((each) => each.maxFeatureLevel > featureLevel)) return '';
-  const question = `Raise the feature level to ${maxFeatureLevel}? You cannot roll back to the previous release afterwards.`;
-  const finalize = () =>
-    ask('Finalize', question, [], async () => {
-      const { changes } = await call('ClusterService/FinalizeUpgrade');
-      return ['Upgrade finalized.', ...changes].join(' ');
-    });
-  return html`<p class="notice warn">
-    The upgrade is not finalized: features above level ${featureLevel} are disabled.
-    ${maxFeatureLevel > featureLevel ? view.button('Finalize upgrade', 'ClusterService/FinalizeUpgrade', finalize) : 'All nodes must be upgraded and reachable first.'}
-  </p>`;
-}
-
-/** @param {State} state */
-function security({ access }) {
+function health(view, cluster, access) {
+  if (!cluster && !view.isStale) return html`<section class="status quiet"><h2>Checking…</h2></section>`;
+  const { tone, text } = verdict(view.isStale ? undefined : cluster);
+  const warnings = cluster?.warnings ?? [];
+  const others = [...warnings.slice(PROBLEMS_IN_FULL), ...(cluster?.notices ?? [])];
   const anonymous = Object.values(access?.anonymousListeners ?? {});
-  if (!anonymous.length) return '';
-  return html`<p class="notice warn">
-    Clients ${anonymous.includes('true') ? '' : 'on the node’s host'} can connect without authentication.
-    <a href="#/acl">Secure the broker</a>
-  </p>`;
+  const lines = [
+    ...others
+      .slice(0, LINES_MAX)
+      .map(
+        (each) =>
+          html`${each.severity === 'ADVICE' ? headline(each) : html`<strong>${headline(each)}</strong>`} ${problemLinks({ ...each, alert: '' })}`,
+      ),
+    cluster && finalizeButton(view, cluster),
+    anonymous.length &&
+      !warnings.length &&
+      html`Clients ${anonymous.includes('true') ? '' : 'on the node’s host'} can connect without authentication. <a href="#/acl">Secure the broker</a>`,
+    !warnings.length && loopbackAdvice(cluster),
+  ].filter(Boolean);
+  return html`<section class="status ${tone}">
+    <div class="row section-heading">
+      <h2 aria-live="polite">${text}</h2>
+      ${view.isStale ? html`<span>${cluster ? 'This page shows the last known state.' : ''}</span>` : ''}
+      ${others.length ? html`<a href="#/problems">Show all ${count(warnings.length + (cluster?.notices.length ?? 0))} in full</a>` : ''}
+    </div>
+    ${warnings.length ? problemList(warnings.slice(0, PROBLEMS_IN_FULL), 3) : ''}
+    ${lines.length ? html`<ul class="advice">${lines.map((each) => html`<li>${each}</li>`)}</ul>` : ''}
+  </section>`;
 }
 
-/** @param {State} state */
-function tiles({ cluster, shards, history }) {
-  const now = history.samples.at(-1);
-  const all = {
-    'Nodes ready': `${cluster.nodes.filter((each) => each.state === 'READY').length} of ${cluster.size}`,
-    'Shards in sync': `${shards.filter((each) => inSync(each, cluster)).length} of ${shards.length}`,
-    Connections: count(cluster.nodes.reduce((sum, each) => sum + Number(each.connections), 0)),
-    'Persistent sessions': count(cluster.nodes.reduce((sum, each) => sum + Number(each.sessions), 0)),
-    'Messages in': `${brief(now?.messagesInPerSecond ?? 0)}/s`,
-    'Messages out': `${brief(now?.messagesOutPerSecond ?? 0)}/s`,
-    'Feature level': cluster.featureLevel,
-  };
-  return html`<dl class="tiles">
-    ${Object.entries(all).map(([term, value]) => html`<div><dt>${term}</dt><dd>${value}</dd></div>`)}
-  </dl>`;
+/**
+ * @param {Cluster} cluster
+ * @param {History_Sample | undefined} now
+ */
+function tiles({ nodes, size }, now) {
+  const sum = (/** @type {'connections' | 'sessions'} */ key) =>
+    count(nodes.reduce((total, each) => total + Number(each[key]), 0));
+  const all = [
+    ['Nodes ready', `${nodes.filter((each) => each.state === 'READY').length} of ${size}`, 'nodes'],
+    ['Connections', sum('connections'), 'clients?state=CONNECTED'],
+    ['Persistent sessions', sum('sessions'), 'clients'],
+    ['Messages in', `${brief(now?.messagesInPerSecond ?? 0)}/s`, 'busy-topics'],
+    ['Queued', brief(Number(now?.queuedMessages ?? 0)), 'clients?sort=queue'],
+  ];
+  return html`<div class="tiles">
+    ${all.map(([term, value, page]) => html`<a href="#/${page}"><span>${term}</span> <b>${value}</b></a>`)}
+  </div>`;
 }
 
 /** @param {Cluster} cluster */
-function zones(cluster) {
-  if (cluster.size < 2) return '';
-  const members = cluster.zones.map((zone) => {
-    const names = cluster.nodes.filter((node) => node.zone === zone).map((node) => node.name);
-    return `${zone}: ${names.join(', ')}`;
-  });
-  const verdict = cluster.survivesZoneLoss ? 'survives the loss of any one zone' : 'may not survive the loss of a zone';
-  const items = [...members, ...cluster.zoneRisks].map((each) => html`<li>${each}</li>`);
-  return section('Zones', html`<p>The cluster ${verdict}.</p><ul>${items}</ul>`);
-}
-
-/** @param {Node[] | undefined} all */
-function nodes(all) {
-  /** @type {(cell: (node: Node) => unknown) => (node: Node) => unknown} */
-  const known = (cell) => (node) => (node.state === 'UNREACHABLE' ? '' : cell(node));
-  return table(
-    'Nodes',
-    all,
-    {
-      Node: (node) => html`${node.name} ${node.self ? html`<span class="quiet">(this node)</span>` : ''}`,
-      State: (node) =>
-        badge(node.state === 'READY' ? 'good' : node.state === 'UNREACHABLE' ? 'bad' : 'warn', node.state),
-      '>Connections': known((node) => count(node.connections)),
-      '>Sessions': known((node) => count(node.sessions)),
-      '>Shards led': known((node) => `${node.shardsLed} of ${node.shardsHeld}`),
-      '>Heap': known((node) => `${bytes(node.heapBytes)} of ${bytes(node.heapBytesMax)}`),
-      '>Disk free': known((node) => bytes(node.diskFreeBytes)),
-      Started: (node) => ago(node.started),
-      Version: (node) => html`<span title=${node.commit && `Commit ${node.commit}`}>${node.version}</span>`,
-    },
-    '',
-  );
+function nodes(cluster) {
+  const troubledFirst = cluster.nodes.toSorted((a, b) => Number(a.state === 'READY') - Number(b.state === 'READY'));
+  return html`<section>
+    <h2>Nodes</h2>
+    <ul class="node-list">
+      ${troubledFirst.map(
+        (each) => html`<li>${nodeLink(each.name)} ${nodeState(each)}
+          <span class="quiet">${each.state === 'UNREACHABLE' ? '' : counted(each.connections, 'client')}</span></li>`,
+      )}
+    </ul>
+  </section>`;
 }

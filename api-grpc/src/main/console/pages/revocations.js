@@ -28,7 +28,7 @@ export function revocations(view) {
   const title = heading('Revoked users', view.button('Revoke user', 'RevocationService/RevokeUser', revokeUser));
   view.show(
     () => html`${title}
-    <section>${table('Revoked users', pager.page?.revocations, columns, 'No user is revoked.')} ${pager.controls()}</section>`,
+    <section>${pager.summary('revoked user')} ${table('Revoked users', pager.page?.revocations, columns, 'No user is revoked.')} ${pager.controls()}</section>`,
   );
   view.load(pager.reload);
 }

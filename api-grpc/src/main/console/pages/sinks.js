@@ -2,8 +2,9 @@
 /** @import { View } from '../view.js' */
 
 import { call, may } from '../api.js';
-import { address, ago, badge, bytes, count, visible } from '../parts/format.js';
-import { heading, row, section, table } from '../parts/layout.js';
+import { address, ago, badge, bytes, cause, count, nodeLink, note } from '../parts/format.js';
+import { heading, section, table, total } from '../parts/layout.js';
+import { actions } from '../parts/menu.js';
 import { html } from '../toolkit.js';
 import { testConnector } from './connector.js';
 import { skipButton } from './dead-letters.js';
@@ -21,8 +22,8 @@ export function sinks(view) {
     : '';
   view.show(() => [
     heading('Sinks and bridges', add),
-    section('Sinks', sinkTable(view, all)),
-    section('Bridges', bridgeTable(view, bridges)),
+    section('Sinks', [total(all, 'sink'), sinkTable(view, all)]),
+    section('Bridges', [total(bridges, 'bridge'), bridgeTable(view, bridges)]),
   ]);
   view.poll(2000, async () => {
     all = (await call('SinkService/ListSinks')).sinks;
@@ -41,8 +42,7 @@ export function sinks(view) {
  * @param {string} name
  * @param {string} target
  */
-const title = (page, name, target) =>
-  html`<a href=${address(page, { name })}>${name}</a><div><span class="quiet">${target}</span></div>`;
+const title = (page, name, target) => html`<a href=${address(page, { name })}>${name}</a>${note(target)}`;
 
 /**
  * @param {View} view
@@ -50,9 +50,10 @@ const title = (page, name, target) =>
  */
 function sinkTable(view, all) {
   /** @param {Sink} sink */
-  function actions({ name, state, waitingMessages }) {
+  function buttons({ name, state, waitingMessages }) {
     const verb = state === 'PAUSED' ? 'Resume' : 'Pause';
-    return row(
+    return actions(
+      name,
       view.button(verb, `SinkService/${verb}Sink`, () => call(`SinkService/${verb}Sink`, { name })),
       view.button('Test', 'ConnectorService/CheckSink', () => testConnector('Sink', { name })),
       state !== 'PASSING' && Number(waitingMessages) > 0 ? skipButton(view, 'sink', name) : '',
@@ -63,15 +64,16 @@ function sinkTable(view, all) {
     all,
     {
       Sink: (each) => title('sink', each.name, `${each.kind} ${each.target}`),
-      State: ({ state }) =>
+      State: ({ state, problem }) => [
         state === 'PASSING' ? badge('good', 'running') : badge(state === 'FAILING' ? 'bad' : 'warn', state),
+        cause(problem),
+      ],
       '>Backlog': (each) => `${count(each.waitingMessages)} (${bytes(each.waitingBytes)})`,
       Oldest: (each) => ago(each.oldest),
       '>Written': (each) => count(each.passed),
       '>Dead letters': (each) =>
         html`<a href=${address('dead-letters', { sink: each.name })}>${count(each.deadLetterMessages)} stored</a>`,
-      'Last error': (each) => visible(each.problem),
-      ...(may('SinkService/PauseSink') && { Actions: actions }),
+      ...(may('SinkService/PauseSink') && { Actions: buttons }),
     },
     'No sinks. A sink writes messages to PostgreSQL, Kafka or an HTTP endpoint.',
   );
@@ -83,9 +85,10 @@ function sinkTable(view, all) {
  */
 function bridgeTable(view, all) {
   /** @param {BridgeRow} bridge */
-  function actions({ name, paused, queue }) {
+  function buttons({ name, paused, queue }) {
     const verb = paused ? 'Resume' : 'Pause';
-    return row(
+    return actions(
+      name,
       view.button(verb, `ConnectorService/${verb}Bridge`, () => call(`ConnectorService/${verb}Bridge`, { name })),
       view.button('Test', 'ConnectorService/CheckBridge', () => testConnector('Bridge', { name })),
       Number(queue?.messages) > 0 ? skipButton(view, 'bridge', name) : '',
@@ -96,14 +99,15 @@ function bridgeTable(view, all) {
     all,
     {
       Bridge: (each) => title('bridge', each.name, each.remote),
-      State: (each) =>
+      State: (each) => [
         each.paused
           ? badge('warn', 'paused')
           : each.connected
             ? badge('good', 'connected')
             : badge('bad', 'disconnected'),
-      Since: (each) => ago(each.since),
-      Node: (each) => each.node,
+        cause(each.problem),
+      ],
+      Since: (each) => [ago(each.since), note(each.node && html`on ${nodeLink(each.node)}`)],
       '>Backlog': ({ clientId, queue }) =>
         queue &&
         html`<a href=${address('client', { id: clientId })}>${count(queue.messages)} (${bytes(queue.bytes)})</a>`,
@@ -111,8 +115,7 @@ function bridgeTable(view, all) {
       '>In': (each) => count(each.messagesIn),
       '>Dead letters': (each) =>
         html`<a href=${address('dead-letters', { bridge: each.name })}>${count(each.deadLetters)} stored</a>`,
-      'Last error': (each) => visible(each.problem),
-      ...(may('ConnectorService/PauseBridge') && { Actions: actions }),
+      ...(may('ConnectorService/PauseBridge') && { Actions: buttons }),
     },
     'No bridges. A bridge exchanges messages with another MQTT broker.',
   );

@@ -6,7 +6,8 @@ import { ask } from '../parts/dialog.js';
 import { address, ago, badge, bytes, count, duration, name } from '../parts/format.js';
 import { field, form } from '../parts/forms.js';
 import { MessageHistory } from '../parts/history.js';
-import { heading, missing, table } from '../parts/layout.js';
+import { heading, missing, table, total } from '../parts/layout.js';
+import { actions } from '../parts/menu.js';
 import { html } from '../toolkit.js';
 
 const ERASE = 'StreamService/EraseStream';
@@ -37,14 +38,20 @@ export function streams(view) {
     '>Maximum age': (each) => duration(each.maxAge),
     '>Partitions': ({ partitions, unavailablePartitions }) =>
       unavailablePartitions ? badge('bad', `${unavailablePartitions} of ${partitions} unavailable`) : partitions,
-    ...(may(ERASE) && { Actions: (each) => view.button('Erase', ERASE, () => erase(each.name)) }),
+    Actions: (each) =>
+      actions(
+        each.name,
+        html`<a class="button" href=${address('history', { stream: each.name })}>Browse</a>`,
+        view.button('Erase', ERASE, () => erase(each.name)),
+      ),
   };
-  const lag = () => html`<section><h2>Readers</h2>${table('Readers', readers, READER_COLUMNS, '')}</section>`;
+  const lag = () =>
+    html`<section><h2>Readers</h2>${total(readers, 'reader')}${table('Readers', readers, READER_COLUMNS, '')}</section>`;
   const add = may('ConnectorService/PutStream') ? html`<a class="button" href="#/stream">Add stream</a>` : '';
   view.show(
     () => html`${heading('Streams', add)}
       <section>
-        ${missing(found)}
+        ${missing(found)} ${total(found?.streams, 'stream')}
         ${table('Streams', found?.streams, columns, 'No streams. A stream keeps the history of its topics.')}
       </section>
       ${readers.length ? lag() : ''}`,

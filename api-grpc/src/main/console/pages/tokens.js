@@ -5,7 +5,8 @@ import { call } from '../api.js';
 import { ask, showSecret } from '../parts/dialog.js';
 import { ago, badge, expiry, name, visible } from '../parts/format.js';
 import { choice, field } from '../parts/forms.js';
-import { heading, row, table } from '../parts/layout.js';
+import { heading, table, total } from '../parts/layout.js';
+import { actions } from '../parts/menu.js';
 import { html } from '../toolkit.js';
 
 const ROLES = {
@@ -33,7 +34,8 @@ export function tokens(view) {
       return each.expired ? badge('bad', 'expired') : expiry(each.expires);
     },
     Actions: (each) =>
-      row(
+      actions(
+        each.name,
         view.button('Edit', 'TokenService/PutToken', () => edit(each)),
         view.button('Revoke', 'TokenService/RevokeToken', () => revoke(each)),
       ),
@@ -42,7 +44,7 @@ export function tokens(view) {
   view.show(
     () => html`${heading('API tokens', create)}
     <section>
-      ${table('API tokens', all, columns, 'No API tokens.')}
+      ${total(all, 'token')} ${table('API tokens', all, columns, 'No API tokens.')}
       <p class="quiet">Tokens from the file <code>admin.tokens</code> are not listed.</p>
     </section>`,
   );

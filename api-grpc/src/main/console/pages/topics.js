@@ -19,13 +19,7 @@ export function topics(view) {
     ...(may('MessageService/Publish') ? [publish(view)] : []),
     ...(may('MessageService/Subscribe') ? [subscribe(view)] : []),
   ];
-  const title = heading(
-    'Topics',
-    html`<a href="#/delayed">Delayed messages</a>`,
-    html`<a href="#/work-queues">Work queues</a>`,
-    html`<a href="#/streams">Streams</a>`,
-  );
-  view.show(() => html`${title}${parts.map((part) => part())}`);
+  view.show(() => html`${heading('Topics')}${parts.map((part) => part())}`);
 }
 
 /** @param {View} view */

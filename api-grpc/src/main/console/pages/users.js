@@ -2,10 +2,12 @@
 /** @import { View } from '../view.js' */
 
 import { call, may } from '../api.js';
-import { address, badge, expiry, name, pairs, rulesLink, visible } from '../parts/format.js';
+import { address, badge, expiry, name, note, pairs, rulesLink, visible } from '../parts/format.js';
 import { choice, field, form, pattern } from '../parts/forms.js';
+import { loadCluster } from '../parts/health.js';
 import { heading, missing, row, table } from '../parts/layout.js';
-import { loopbackNotice } from '../parts/loopback.js';
+import { loopbackAdvice } from '../parts/loopback.js';
+import { actions } from '../parts/menu.js';
 import { Pager } from '../parts/pager.js';
 import { effectiveState } from '../parts/user-access.js';
 import {
@@ -37,6 +39,7 @@ export function users(view) {
       return page;
     },
     (page) => page.users,
+    () => call('UserService/CountUsers', filter),
   );
   /** @param {User} user */
   async function loadState(user) {
@@ -57,10 +60,11 @@ export function users(view) {
     location.hash = next;
   });
   /** @param {User} user */
-  const actions = (user) =>
-    row(
+  const buttons = (user) =>
+    actions(
+      user.name,
       view.button('Edit', 'UserService/UpdateUser', () => editUser(user)),
-      view.button('Rotate', 'UserService/RotatePassword', () => rotatePassword(user)),
+      view.button('Rotate password', 'UserService/RotatePassword', () => rotatePassword(user)),
       view.button(user.disabled ? 'Enable' : 'Disable', 'UserService/UpdateUser', () => toggleUser(user)),
       user.revocation
         ? view.button('Reinstate', 'RevocationService/ReinstateUser', () => reinstateUser(user.name))
@@ -70,35 +74,33 @@ export function users(view) {
   /** @type {Record<string, (user: User) => unknown>} */
   const columns = {
     User: (each) =>
-      html`<a href=${address('clients', { user: each.name })} title="Show its clients">${name(each.name)}</a>`,
+      html`<a href=${address('clients', { user: each.name })} title="Show its clients">${name(each.name)}</a>${note(visible([each.description, pairs(each.attributes)].filter(Boolean).join(' · ')))}`,
     State: (each) => states.get(each) ?? badge('quiet', 'checking'),
     Credentials: describeCredentials,
     Groups: (each) =>
-      row(...each.groups.map((group) => html`<a href=${address('acl', { group })}>${visible(group)}</a>`)),
-    Attributes: (each) => visible(pairs(each.attributes)),
-    Description: (each) => visible(each.description),
+      each.groups.length
+        ? row(...each.groups.map((group) => html`<a href=${address('acl', { group })}>${visible(group)}</a>`))
+        : '',
     ACL: (each) => rulesLink({ user: each.name }, each.rules.length),
-    ...(may('UserService/UpdateUser') && { Actions: actions }),
+    ...(may('UserService/UpdateUser') && { Actions: buttons }),
   };
   const title = heading(
     'Users',
-    html`<a class="button" href="#/groups">Groups</a>`,
     html`<a class="button" href="#/revocations">Revoked users</a>`,
-    may('HistoryService/ListChanges') ? html`<a class="button" href="#/changes">Undo changes</a>` : '',
     may('UserService/ImportUsers') ? html`<a class="button" href="#/user-import">Import</a>` : '',
     view.button('Add user', 'UserService/CreateUser', addUser),
   );
   /** @type {Cluster | undefined} */
   let cluster;
   view.show(
-    () => html`${title}${loopbackNotice(cluster)}
+    () => html`${title}${loopbackAdvice(cluster) ? html`<p class="notice quiet">${loopbackAdvice(cluster)}</p>` : ''}
     <section>
-      ${search} ${missing(pager.page)} ${table('Users', pager.page?.users, columns, 'No users found.')} ${pager.controls()}
+      ${search} ${missing(pager.page)} ${pager.summary('user')} ${table('Users', pager.page?.users, columns, 'No users found.')} ${pager.controls()}
     </section>`,
   );
   view.load(pager.reload);
   // Only for the notice, so the page neither waits for it nor fails with it.
-  call('ClusterService/GetCluster').then(
+  loadCluster().then(
     (answer) => {
       cluster = answer;
       view.draw();

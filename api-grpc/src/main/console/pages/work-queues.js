@@ -3,7 +3,8 @@
 
 import { call, may } from '../api.js';
 import { address, badge, count, duration, name } from '../parts/format.js';
-import { heading, missing, row, section, table } from '../parts/layout.js';
+import { heading, missing, section, table, total } from '../parts/layout.js';
+import { actions } from '../parts/menu.js';
 import { html } from '../toolkit.js';
 import { skipButton } from './dead-letters.js';
 
@@ -19,14 +20,15 @@ export function workQueues(view) {
     Filter: (each) => name(each.filter),
     Strategy: (each) => each.strategy,
     Node: (each) => each.node || badge('bad', 'unavailable'),
-    '>Workers': (each) => count(each.workers),
+    '>Workers': (each) => (!each.workers && Number(each.messages) ? badge('warn', 'none') : count(each.workers)),
     '>Backlog': (each) => (each.partitions.length > 1 ? count(each.messages) : backlog(each)),
     '>Oldest': (each) => duration(`${each.oldestAgeSeconds}s`),
     '>Dead letters': (each) =>
       html`<a href=${address('dead-letters', { 'work-queue': each.name })}>${count(each.deadLetters)}</a>`,
     ...(may(REPLAY) && {
       Actions: (each) =>
-        row(
+        actions(
+          each.name,
           view.button('Replay', REPLAY, () => replay(each)),
           Number(each.messages) > 0 ? skipButton(view, 'work-queue', each.name) : '',
         ),
@@ -38,7 +40,7 @@ export function workQueues(view) {
   view.show(
     () => html`${heading('Work queues', add)}
       <section>
-        ${missing(found)}
+        ${missing(found)} ${total(found?.queues, 'work queue')}
         ${table('Work queues', found?.queues, columns, 'No work queues. A work queue keeps each message until a worker acknowledges it.')}
       </section>
       ${found?.queues.filter((each) => each.partitions.length > 1).map(partitions)}`,
@@ -65,7 +67,7 @@ function partitions(queue) {
     '>Dead letters': (each) => count(each.deadLetters),
   };
   const title = `Partitions of ${queue.name}`;
-  return section(title, table(title, queue.partitions, columns, ''));
+  return section(title, [total(queue.partitions, 'partition'), table(title, queue.partitions, columns, '')]);
 }
 
 /** @param {WorkQueue} queue */

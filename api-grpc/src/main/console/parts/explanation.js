@@ -74,7 +74,7 @@ function step(one, broken) {
  * @param {Decision[] | undefined} all
  * @param {string} none
  */
-export const decisions = (label, all, none) =>
+const decisions = (label, all, none) =>
   table(
     label,
     all,

@@ -3,12 +3,21 @@ import { html } from '../toolkit.js';
 
 const WHOLE = new Intl.NumberFormat('en', { maximumFractionDigits: 0 });
 const BRIEF = new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: 3 });
+const DAY = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium' });
+const FULL = new Intl.DateTimeFormat('en-GB', { dateStyle: 'full', timeStyle: 'long' });
 
 /** @param {number | string | undefined} n */
 export const count = (n) => WHOLE.format(Number(n ?? 0));
 
+/**
+ * Such as "1 user" or "50,000 users".
+ * @param {number | string | undefined} n
+ * @param {string} noun whose plural ends in s
+ */
+export const counted = (n, noun) => `${count(n)} ${noun}${Number(n) === 1 ? '' : 's'}`;
+
 /** @param {number} n */
-export const brief = (n) => BRIEF.format(n);
+export const brief = (n) => BRIEF.format(n < 0.1 ? Number(n.toPrecision(1)) : Math.round(n * 10) / 10);
 
 /** @param {number | string | undefined} n */
 export function bytes(n) {
@@ -20,7 +29,7 @@ export function bytes(n) {
 
 /** @param {number} seconds */
 export function span(seconds) {
-  if (seconds < 120) return `${Math.round(seconds)} s`;
+  if (seconds < 90) return `${Math.round(seconds)} s`;
   if (seconds < 7200) return `${Math.round(seconds / 60)} min`;
   if (seconds < 172_800) return `${Math.round(seconds / 3600)} h`;
   return `${Math.round(seconds / 86_400)} days`;
@@ -29,11 +38,30 @@ export function span(seconds) {
 /** @param {string | undefined} text of protobuf, such as 60s */
 export const duration = (text) => (text ? span(Number.parseFloat(text)) : '');
 
+/**
+ * Such as "today 14:02" or "3 Jan 2027, 14:02", in the browser's time zone.
+ * @param {string} time
+ * @param {boolean} [precise] with seconds
+ */
+export function moment(time, precise = false) {
+  const date = new Date(time);
+  const midnight = (/** @type {Date} */ day) => new Date(day).setHours(0, 0, 0, 0);
+  const days = Math.round((midnight(date) - midnight(new Date())) / 86_400_000);
+  const day = ['yesterday', 'today', 'tomorrow'][days + 1] ?? `${DAY.format(date)},`;
+  return `${day} ${date.toLocaleTimeString('en-GB', { timeStyle: precise ? 'medium' : 'short' })}`;
+}
+
+/**
+ * @param {string} time
+ * @param {string} text
+ */
+const timeElement = (time, text) => html`<time datetime=${time} title=${FULL.format(new Date(time))}>${text}</time>`;
+
 /** @param {string | undefined} time */
 export function ago(time) {
   if (!time) return '';
-  const seconds = Math.max(0, Date.now() - Date.parse(time)) / 1000;
-  return html`<time datetime=${time} title=${new Date(time).toLocaleString()}>${span(seconds)} ago</time>`;
+  const seconds = (Date.now() - Date.parse(time)) / 1000;
+  return timeElement(time, seconds < 5 ? 'just now' : `${span(seconds)} ago`);
 }
 
 /** @param {string | undefined} time */
@@ -58,7 +86,7 @@ export const visible = (text) =>
   );
 
 /** @param {string} text of a device */
-export const name = (text) => html`<bdi class="name">${visible(text)}</bdi>`;
+export const name = (text) => text && html`<bdi class="name">${visible(text)}</bdi>`;
 
 /**
  * The address of a page.
@@ -71,6 +99,21 @@ export const address = (page, params) =>
 /** @param {string} id */
 export const clientLink = (id) => html`<a href=${address('client', { id })}>${name(id)}</a>`;
 
+/** @param {string} node */
+export const nodeLink = (node) => node && html`<a href=${address('node', { name: node })}>${node}</a>`;
+
+/** @param {string} topic */
+export const topicLink = (topic) => html`<a href=${address('topics', { topic })}>${name(topic)}</a>`;
+
+/** @param {string} user */
+export const userLink = (user) => user && html`<a href=${address('users', { name: user })}>${name(user)}</a>`;
+
+/** @param {unknown} text a second, smaller line in a cell */
+export const note = (text) => (text ? html`<span class="note">${text}</span>` : '');
+
+/** @param {string} text an error, shown under the state that it explains */
+export const cause = (text) => text && html`<span class="cause">${visible(text)}</span>`;
+
 /**
  * @param {'good' | 'warn' | 'bad' | 'quiet'} tone
  * @param {string} word also a constant of protobuf
@@ -79,10 +122,10 @@ export const badge = (tone, word) =>
   html`<span class="badge ${tone}">${word.toLowerCase().replaceAll('_', ' ')}</span>`;
 
 /** @param {string | undefined} time */
-export const expiry = (time) => (time ? new Date(time).toLocaleString() : 'never');
+export const expiry = (time) => (time ? moment(time) : 'never');
 
 /** @param {string | undefined} time */
-export const dateTime = (time) => html`<time datetime=${time}>${expiry(time)}</time>`;
+export const dateTime = (time) => (time ? timeElement(time, moment(time, true)) : '');
 
 /**
  * @param {{ user: string } | { group: string }} owner

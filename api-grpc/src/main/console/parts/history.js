@@ -5,7 +5,7 @@
 import { call, seesPayloads } from '../api.js';
 import { html } from '../toolkit.js';
 import { ValueChart } from './chart.js';
-import { address, bytes, clientLink, clock, count, name, visible } from './format.js';
+import { address, bytes, clientLink, clock, moment, name, visible } from './format.js';
 import { button } from './forms.js';
 import { row, section, table } from './layout.js';
 import { Pager } from './pager.js';
@@ -59,7 +59,12 @@ export class MessageHistory {
     const query = { ...this.#query, since: RANGES[this.#range], newestFirst: true, payloads: seesPayloads() };
     this.#pager = new Pager(
       this.#view,
-      ({ pageToken }) => call('StreamService/ReadStream', { ...query, pageToken, pageSize: PAGE_SIZE }),
+      (paging, counting) =>
+        call('StreamService/ReadStream', {
+          ...query,
+          ...paging,
+          ...(counting ? { payloads: false } : { pageSize: PAGE_SIZE }),
+        }),
       (page) => page.messages,
     );
     this.#pager.turn();
@@ -103,7 +108,7 @@ export class MessageHistory {
     return section(
       'History',
       html`${controls}${this.#plot()}
-        ${page?.nextPageToken ? html`<p class="quiet">Showing ${count(page.messages.length)} messages; older ones follow.</p>` : ''}
+        ${this.#pager.summary('message')}
         <div class="history">${table('Stored messages', page?.messages, this.#columns(), 'No stored messages.')}</div>
         ${this.#pager.controls()}`,
     );
@@ -122,7 +127,7 @@ export class MessageHistory {
     const { name: stream, filter } = this.#query;
     const link = (topic = '') => html`<a href=${address('history', { stream, filter: topic })}>${name(topic)}</a>`;
     return {
-      Time: ({ time }) => `${new Date(time ?? 0).toLocaleDateString()} ${clock(time)}`,
+      Time: ({ time }) => html`<time datetime=${time}>${moment(time ?? '').replace(/\d\d:\d\d$/, clock(time))}</time>`,
       ...(!isTopic(filter) && { Topic: ({ message }) => link(message?.topic) }),
       Publisher: ({ message }) => message?.publisher && clientLink(message.publisher),
       User: (each) => name(each.userName),

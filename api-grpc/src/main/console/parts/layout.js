@@ -1,5 +1,6 @@
 // Sections, tables and lists of facts.
 import { html } from '../toolkit.js';
+import { counted } from './format.js';
 
 /**
  * @param {string} title
@@ -18,18 +19,25 @@ export function table(label, rows, columns, none) {
   if (!rows?.length) return html`<p class="quiet">${rows ? none : 'Loading…'}</p>`;
   const all = Object.entries(columns).map(([title, cell]) => ({
     title: title.replace('>', ''),
-    kind: title.startsWith('>') ? 'number' : '',
+    kind: title.startsWith('>') ? 'number' : title === 'Actions' ? 'actions' : '',
     cell,
   }));
   return html`<div class="scroll" role="region" aria-label=${label} tabindex="0">
     <table>
       <thead><tr>${all.map((c) => html`<th scope="col" class=${c.kind}>${c.title}</th>`)}</tr></thead>
       <tbody>
-        ${rows.map((row) => html`<tr>${all.map((c) => html`<td class=${c.kind}>${c.cell(row)}</td>`)}</tr>`)}
+        ${rows.map((row) => html`<tr>${all.map((c) => html`<td class=${c.kind} data-label=${c.title}>${c.cell(row)}</td>`)}</tr>`)}
       </tbody>
     </table>
   </div>`;
 }
+
+/**
+ * The length of a list that is shown whole.
+ * @param {unknown[] | undefined} rows
+ * @param {string} noun
+ */
+export const total = (rows, noun) => (rows?.length ? html`<p class="total">${counted(rows.length, noun)}</p>` : '');
 
 /** @param {Record<string, unknown>} all those without a value are left out */
 export const facts = (all) =>
@@ -43,7 +51,7 @@ export const facts = (all) =>
 export function missing(page) {
   const parts = [
     ...(page?.missingNodes ?? []).map((node) => `node ${node}`),
-    ...(page?.missingShards ?? []).map((shard) => `shard ${shard}`),
+    ...(page?.missingShards?.length ? [counted(page.missingShards.length, 'shard')] : []),
   ];
   return parts.length
     ? html`<p class="notice warn">Results may be incomplete: no response from ${parts.join(', ')}.</p>`

@@ -6,7 +6,7 @@
 import { call, seesPayloads } from '../api.js';
 import { html } from '../toolkit.js';
 import { ask } from './dialog.js';
-import { bytes, clientLink, clock, count, expiry, name, visible } from './format.js';
+import { address, bytes, clientLink, clock, count, expiry, name, visible } from './format.js';
 import { button, field, form } from './forms.js';
 import { MessageHistory } from './history.js';
 import { facts, row, section } from './layout.js';
@@ -21,7 +21,8 @@ export function topicBrowser(view) {
   const history = new MessageHistory(view);
   const tree = { view, live, selected: '', select };
   const root = new TopicLevel(tree);
-  let shown = root;
+  const wanted = view.param('search') || view.param('topic');
+  let shown = wanted ? new TopicLevel(tree, '', wanted) : root;
   /**
    * Null while it loads.
    * @type {Message | undefined | null}
@@ -85,6 +86,7 @@ export function topicBrowser(view) {
         : html`<p class="quiet">${retained === null ? 'Loading…' : 'No retained message.'}</p>`,
       row(
         seesPayloads() && (last || retained) ? payloads.chooser() : '',
+        html`<a class="button" href=${address('search', { q: topic, topic: 'true' })}>Subscribers</a>`,
         view.button('Subtree size', 'MessageService/SumRetained', () => measure(topic)),
         retained && view.button('Delete', 'MessageService/Publish', () => remove(topic)),
       ),
@@ -95,7 +97,7 @@ export function topicBrowser(view) {
   const search = form(
     'Search',
     [
-      field('Search topics', 'search', { type: 'search', hint: 'text, or a filter with + or #' }),
+      field('Search topics', 'search', { type: 'search', value: wanted, hint: 'text, or a filter with + or #' }),
       button('Reload', reload),
     ],
     (get) => {
@@ -104,6 +106,7 @@ export function topicBrowser(view) {
     },
   );
   reload();
+  if (view.param('topic')) select(view.param('topic'));
   view.poll(3000, loadSelected);
   return () => html`<section class="columns"><div>${search}</div>${live.controls()}</section>
     <div class="columns browser">${section('Topic tree', shown.render())}${section('Message', details(tree.selected))}</div>

@@ -5,7 +5,7 @@
 
 import { call, seesPayloads } from '../api.js';
 import { html } from '../toolkit.js';
-import { badge, name } from './format.js';
+import { badge, counted, name } from './format.js';
 import { missing } from './layout.js';
 import { PAGE_SIZE, Pager } from './pager.js';
 import { preview } from './payload.js';
@@ -22,7 +22,7 @@ const sortKey = (topic) => topic.replaceAll('/', '\0').replace(/[\u{10000}-\u{10
  * @param {string} search text, or a topic filter
  * @param {string} topic
  */
-function matches(search, topic) {
+export function matches(search, topic) {
   if (!/[+#]/.test(search)) return topic.toLowerCase().includes(search.toLowerCase());
   const [wanted, levels] = [search.split('/'), topic.split('/')];
   if (wanted.at(-1) === '#') wanted.pop();
@@ -102,8 +102,12 @@ export class TopicLevel {
     // Pages follow the broker's order; a complete level reads better with 9 before 10.
     if (!next && !this.#pager.token) rows.sort((a, b) => a.topic.localeCompare(b.topic, 'en', { numeric: true }));
     const list = rows.map((each) => html`<li>${this.#row(each)}${this.#expanded.get(each.topic)?.render(own)}</li>`);
+    const paged = next || this.#pager.token;
+    const total = paged
+      ? this.#pager.total('retained topic')
+      : !this.#prefix && rows.length && counted(rows.length, this.#search ? 'topic' : 'top-level topic');
     return html`<div class="level">
-      ${missing(this.#pager.page)} ${this.#pager.controls(next)}
+      ${missing(this.#pager.page)} ${total ? html`<p class="total">${total}</p>` : ''} ${this.#pager.controls(next)}
       ${rows.length ? html`<ul class="tree">${list}</ul>` : html`<p class="quiet">No topics.</p>`}
     </div>`;
   }

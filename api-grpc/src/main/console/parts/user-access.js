@@ -2,7 +2,7 @@
 /** @import { Acl, AclRule } from 'carillon' */
 import { call } from '../api.js';
 import { html } from '../toolkit.js';
-import { address, badge, name, visible } from './format.js';
+import { address, badge, cause, name, visible } from './format.js';
 import { table } from './layout.js';
 
 /**
@@ -12,7 +12,7 @@ import { table } from './layout.js';
 export async function effectiveState(user) {
   const { nodes } = await call('AclService/CheckAcl', { user, action: 'CONNECT' });
   const denial = nodes.find((each) => !each.error && !each.allowed);
-  if (denial) return html`${badge('bad', 'locked out')} <span class="quiet cause">${visible(denial.by)}</span>`;
+  if (denial) return [badge('bad', 'locked out'), ' ', cause(denial.by)];
   return nodes.some((each) => each.allowed) ? badge('good', 'enabled') : badge('warn', 'unknown');
 }
 

@@ -1,4 +1,4 @@
-// The console in Chromium, against three nodes. The tests share them, and the last one kills two.
+// The console in Chromium, against three nodes. The tests share them, and the last ones kill two.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -6,11 +6,28 @@ import { createServer } from 'node:http';
 import { after, afterEach, before, test } from 'node:test';
 import { connectSensor, crowdId, leaveSessions } from './crowd.mjs';
 import { managementTests } from './management.mjs';
+import { onCallTests } from './on-call.mjs';
 import { checkDocument } from './openapi.mjs';
 import { Plant } from './plant.mjs';
-import { assertAccessible, confirm, fill, follow, MARKUP, pageOf, part, press, rowOf, sees } from './steps.mjs';
+import {
+  act,
+  assertAccessible,
+  assertInView,
+  checkPages,
+  confirm,
+  fill,
+  follow,
+  MARKUP,
+  PHONE,
+  pageOf,
+  part,
+  press,
+  rowOf,
+  sees,
+} from './steps.mjs';
 
 const CROWD = Number(process.env.CROWD ?? 1000);
+const USERS = 50_000;
 const TOPIC = `plant/${MARKUP}/a`;
 
 const plant = new Plant();
@@ -83,14 +100,15 @@ test('a password login survives a reload, works on every node, and ends with a l
   assert.equal((await post('UserService/GetCaller', `Bearer ${token}`)).status, 401);
 });
 
-test('the overview has nodes, shards and charts, also after a reload', async () => {
-  const tab = await open('');
+test('the overview shows health, changes and charts without scrolling, also after a reload', async () => {
+  const tab = await open('', { viewport: { width: 1366, height: 700 } });
   await tab.reload();
-  await sees(tab, 'Needs attention');
-  await sees(tab, 'is valid only until');
-  await sees(tab, '3 of 3');
-  await sees(tab, '6 of 6');
+  await assertInView(tab.getByRole('heading', { name: /^\d problems?$/ }));
+  await assertInView(tab.getByRole('link', { name: 'Runbook: CarillonCertificateEnds' }));
+  await assertInView(part(tab, 'What changed').getByText('started').first());
+  await assertInView(tab.getByText('3 of 3'));
   await tab.getByRole('img', { name: /connections: now [1-9]/ }).waitFor();
+  assert.equal(await tab.getByText(/feature level/i).count(), 0);
 });
 
 test('clients of each kind are listed, and found by keyboard', async () => {
@@ -145,7 +163,7 @@ test('a queue shows its payloads as text, JSON and hex', async () => {
   assert.equal(await payloads.nth(1).textContent(), '{\n  "n": 12345678901234567890,\n  "s": "a, b"\n}');
   await press(tab, 'hex');
   await sees(payloads, '61 e2 80 ae 62');
-  await sees(part(tab, 'Limits'), '4 of 100,000 messages');
+  await sees(part(tab, 'Queue and limits'), '4 of 100,000 messages');
   await sees(part(tab, 'Subscriptions'), 'plant/#');
   await tab.getByLabel('Check delivery').fill('plant/x');
   await press(tab, 'Explain');
@@ -155,28 +173,28 @@ test('a queue shows its payloads as text, JSON and hex', async () => {
 test('a client is disconnected and banned, and its page says why it went', async () => {
   const closed = new Promise((resolve) => plant.connect('unwanted', { node: 2 }).then((it) => it.on('close', resolve)));
   const tab = await open(pageOf('unwanted'));
-  await press(tab, 'Disconnect');
+  await act(tab, 'Disconnect');
   await assertAccessible(tab);
   await press(tab.getByRole('dialog'), 'Disconnect');
   await closed;
-  await sees(part(tab, 'Recent disconnects'), 'disconnected by an operator');
-  await press(tab, 'Ban');
+  await sees(part(tab, 'Recent events'), 'disconnected by an operator');
+  await act(tab, 'Ban');
   await tab.keyboard.press('Escape');
   assert.deepEqual((await plant.call('BanService/ListBans')).bans, []);
-  await press(tab, 'Ban');
+  await act(tab, 'Ban');
   await press(tab.getByRole('dialog'), 'Ban');
   await sees(tab, 'Ban added');
   await assert.rejects(plant.connect('unwanted'), /Banned/);
   await follow(tab, 'Bans');
-  await press(rowOf(tab, 'unwanted'), 'Lift');
-  await confirm(tab, 'Lift');
+  await press(rowOf(tab, 'unwanted'), 'Remove');
+  await confirm(tab, 'Remove');
   await sees(tab, 'No active bans');
   await plant.connect('unwanted');
 });
 
 test('a client is subscribed before it first connects', async () => {
   const tab = await open(pageOf('unborn'));
-  await press(tab, 'Add subscription');
+  await act(tab, 'Add subscription');
   await confirm(tab, 'Subscribe', { Filter: 'unborn/#' });
   await press(rowOf(tab, 'unborn/#'), 'Remove');
   await confirm(tab, 'Unsubscribe');
@@ -313,7 +331,7 @@ test('a sink is tested, paused and resumed, and shows its error', async () => {
   const tab = await open('sinks');
   const sinks = part(tab, 'Sinks');
   await sees(part(tab, 'Bridges').getByRole('row', { name: /cloud/ }), /^connected/);
-  await press(sinks, 'Test');
+  await act(sinks, 'Test');
   await press(tab, 'Send');
   await sees(tab, 'Test succeeded');
   assert.deepEqual(plant.target.bodies, ['{"test": true}']);
@@ -334,7 +352,7 @@ test('a blocked message is skipped, then replayed or purged', async () => {
   plant.target.status = 503;
   for (const payload of [MARKUP, 'obsolete']) {
     await publisher.publishAsync('alarms/stuck', payload, { qos: 1 });
-    await press(tab, 'Skip');
+    await act(part(tab, 'Sinks'), 'Skip');
     await press(tab, 'Move');
     await sees(tab, payload === MARKUP ? '1 stored' : '2 stored');
   }
@@ -345,7 +363,7 @@ test('a blocked message is skipped, then replayed or purged', async () => {
   await sees(reader, 'needs the role admin');
   assert.equal(await reader.locator('main pre, main button').count(), 0);
   await assertAccessible(tab);
-  await press(tab.getByRole('row', { name: /obsolete/ }), 'Purge');
+  await act(tab.getByRole('row', { name: /obsolete/ }), 'Purge');
   await press(tab, 'Delete');
   await sees(tab, 'Dead letters deleted: 1.');
   await press(tab, 'Replay all');
@@ -354,6 +372,7 @@ test('a blocked message is skipped, then replayed or purged', async () => {
 });
 
 managementTests(plant, open);
+onCallTests(plant, open);
 
 test('who may only read sees no payload, and no button that would be refused', async () => {
   const tab = await open('', { role: 'read' });
@@ -368,7 +387,7 @@ test('who may only read sees no payload, and no button that would be refused', a
     bans: 'No active bans',
     'sink?name=alarms': 'Read-only',
   };
-  const harmless = /Theme|Search|Check|Next|Previous|fleet|Log out|Explain|Reload|plant/;
+  const harmless = /Skip to|Theme|Search|Check|Next|Previous|fleet|Log out|Explain|Reload|plant/;
   for (const [page, text] of Object.entries(pages)) {
     await tab.goto(`${plant.url}/#/${page}`);
     await sees(tab, text);
@@ -382,33 +401,37 @@ test('who may only read sees no payload, and no button that would be refused', a
 });
 
 for (const [colorScheme, width] of [
-  ['light', 1920],
-  ['dark', 360],
+  ['light', 1280],
+  ['dark', 390],
 ]) {
   test(`each page is accessible and fits: ${colorScheme}, ${width} pixels`, async () => {
     const tab = await open('', { colorScheme, viewport: { width, height: 900 } });
-    const pages = {
-      '': 'Shards in sync',
+    await checkPages(tab, {
+      '': 'Nodes ready',
+      problems: 'Next step',
+      nodes: 'in sync',
+      'node?name=n1': 'Disk free',
+      'search?q=press': 'Show all',
       clients: 'v311',
       [pageOf(MARKUP)]: 'plant/json',
+      [pageOf('boiler-2')]: 'Recent events',
       topics: /^plant/,
+      'busy-topics': 'In total',
       'explain?client=v5&topic=a': 'stops here',
       trace: 'Stopped',
+      'work-queues': '1 work queue',
       sinks: 'cloud',
       sink: 'Database URL',
       listeners: 'expires in',
-      denials: 'Rejected logins',
-      audit: 'PutSink',
+      denials: 'boiler-2',
+      audit: 'saved sink',
       users: 'password file',
+      groups: 'Members',
+      changes: 'Kept until',
       'acl?group=presses': 'Conditions',
       tokens: 'No API tokens',
-    };
-    for (const [page, text] of Object.entries(pages)) {
-      await tab.goto(`${plant.url}/#/${page}`);
-      await sees(tab, text);
-      await assertAccessible(tab);
-      assert.equal(await tab.evaluate(() => document.documentElement.scrollWidth), width, page);
-    }
+    });
+    if (width < 1000) await press(tab, 'Menu');
     const background = () => tab.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);
     const former = await background();
     await press(tab, 'Theme');
@@ -460,7 +483,7 @@ test('each route answers as the OpenAPI document says', async () => {
 test(`${CROWD} clients are paged, searched and sorted`, async () => {
   await leaveSessions(plant, CROWD);
   const tab = await open('clients?id=meter-*');
-  await sees(tab, crowdId(49));
+  await sees(tab, `1–50 of ${CROWD.toLocaleString('en')} clients`);
   assert.equal(await tab.getByRole('row').count(), 51);
   const begin = Date.now();
   await press(tab, 'Next');
@@ -475,19 +498,54 @@ test(`${CROWD} clients are paged, searched and sorted`, async () => {
   await sees(tab.getByRole('row').nth(1), MARKUP);
 });
 
-test('a node that is killed shows; so does the end of the one that serves the page', async () => {
+test(`${USERS} users are counted, paged and found`, async () => {
+  const { count: before } = await plant.call('UserService/CountUsers');
+  const names = Array.from({ length: USERS }, (_, i) => `${crowdId(i)},${i % 10 ? 'meters' : 'spare'}`);
+  await plant.call('UserService/ImportUsers', {
+    data: btoa(['name,groups', ...names].join('\n')),
+    allowNoPassword: true,
+  });
+  const tab = await open('users');
+  await checkPages(tab, { users: `1–50 of ${(Number(before) + USERS).toLocaleString('en')} users` });
+  await press(tab, 'Next');
+  await sees(tab, '51–100 of');
+  await checkPages(tab, {
+    'users?name=meter-001*&group=spare': '1–50 of 100 users',
+    [`search?q=${crowdId(USERS - 1)}*`]: '1 user',
+  });
+});
+
+test('a killed node is one problem and a mark on the chart, which keeps its past', async () => {
   const tab = await open('');
   await sees(tab, '3 of 3');
+  const { samples: before } = await plant.call('DiagnosisService/GetHistory', { range: '120s' });
   plant.kill(plant.nodes[2]);
-  await sees(tab, 'Needs attention');
+  await assertInView(tab.getByRole('link', { name: 'Runbook: CarillonNodeDown' }));
+  await assertInView(part(tab, 'What changed').getByText('n3 went down'));
   await sees(tab, '2 of 3');
-  await sees(tab, 'Runbook: CarillonNodeDown');
-  await sees(part(tab, 'Degraded shards'), 'n3 (down)');
-  await sees(part(tab, 'Nodes').getByRole('row', { name: /n3/ }), 'unreachable');
+  await tab.getByRole('img', { name: /^connections: .*n3 down at/ }).waitFor();
   await assertAccessible(tab);
+  const { samples: now } = await plant.call('DiagnosisService/GetHistory');
+  assert.deepEqual(
+    now.filter((each) => each.time >= before[0].time && each.time <= before.at(-1).time),
+    before,
+  );
+  await follow(tab.getByRole('navigation'), 'Nodes');
+  await sees(rowOf(tab, 'n3 is down').first(), 'under-replicated');
+  await sees(rowOf(tab, 'unreachable'), 'n3');
+
+  const phone = await open('', { ...PHONE, colorScheme: 'dark' });
+  await assertInView(phone.getByRole('link', { name: 'Runbook: CarillonNodeDown' }));
+  await checkPages(phone, { '': 'n3 went down', 'node?name=n3': 'Next step', nodes: 'n3 is down', clients: 'node n3' });
+});
+
+test('a page whose node is killed stops claiming health, and the last node reports the lost quorum', async () => {
+  const tab = await open('');
+  await sees(tab, '2 of 3');
   plant.kill(plant.nodes[0]);
   await sees(tab.getByRole('alert'), 'this node is not responding');
+  await tab.getByRole('heading', { name: 'Health unknown' }).waitFor();
   const survivor = await open('', { url: plant.nodes[1].url });
-  await sees(survivor, 'No quorum: this node');
-  await sees(survivor, 'Shards without quorum: 6');
+  await sees(survivor, 'Runbook: CarillonNoMajority');
+  await checkPages(survivor, { nodes: 'no quorum' });
 });

@@ -1,14 +1,37 @@
 // Securing a broker and adding a sink in the console, on one node with default settings.
 import assert from 'node:assert/strict';
-import { after, test } from 'node:test';
+import { after, before, test } from 'node:test';
 import { Plant } from './plant.mjs';
-import { closed, confirm, fill, follow, press, rowOf, sees, takeSecret } from './steps.mjs';
+import { checkPages, closed, confirm, fill, follow, PHONE, press, rowOf, sees, takeSecret } from './steps.mjs';
 
 const plant = new Plant();
+before(() => plant.startStandalone());
 after(() => plant.close());
 
+test('each page of an empty broker says that it is empty', async () => {
+  const tab = await plant.open('', { role: null, ...PHONE });
+  await checkPages(tab, {
+    '': 'Healthy',
+    problems: 'No problems.',
+    nodes: '1 node',
+    'search?q=press': 'Nothing found',
+    clients: 'No client is connected',
+    'client?id=press': 'No node remembers',
+    'slow-consumers': 'Every connected client keeps up',
+    denials: 'None found',
+    topics: 'No topics',
+    'busy-topics': 'No messages',
+    streams: 'No streams',
+    'work-queues': 'No work queues',
+    sinks: 'No sinks',
+    users: 'No users',
+    bans: 'No active bans',
+  });
+  assert.deepEqual(tab.faults, []);
+  await tab.close();
+});
+
 test('a new user secures the broker, and adds a device and a PostgreSQL sink', async () => {
-  await plant.startStandalone();
   const anonymous = closed(await plant.connect('anonymous'));
   const tab = await plant.open('', { role: null });
   await sees(tab, 'Healthy');

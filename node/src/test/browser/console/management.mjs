@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import {
+  act,
   assertAccessible,
   closed,
   confirm,
@@ -32,7 +33,7 @@ export function managementTests(plant, open) {
     const secret = await takeSecret(tab);
     const user = rowOf(tab, 'pump');
     await sees(user, MARKUP);
-    await press(user, 'Rotate');
+    await act(user, 'Rotate password');
     await confirm(tab, 'Rotate', {
       Credentials: ['password'],
       Overlap: ['1 hour'],
@@ -46,13 +47,13 @@ export function managementTests(plant, open) {
     await sees(user, 'south');
     await assert.rejects(connect('pump', secret), REJECTED);
     const disconnected = closed(await connect('pump', 'a chosen pässword'));
-    await press(user, 'Disable');
+    await act(user, 'Disable');
     await sees(tab, 'would lose access: 1');
     await confirm(tab, 'Apply');
     await disconnected;
-    await press(user, 'Enable');
+    await act(user, 'Enable');
     await sees(user, 'enabled');
-    await press(user, 'Delete');
+    await act(user, 'Delete');
     await confirm(tab, 'Delete');
     await user.waitFor({ state: 'detached' });
   });
@@ -123,7 +124,7 @@ export function managementTests(plant, open) {
     const { secret } = await plant.call('UserService/CreateUser', { name: 'stolen', generateSecret: true });
     const disconnected = closed(await connect('stolen', secret));
     const tab = await open('users?name=stolen');
-    await press(tab, 'Revoke');
+    await act(tab, 'Revoke');
     await confirm(tab, 'Revoke', { Reason: MARKUP });
     await disconnected;
     await sees(rowOf(tab, 'stolen'), 'locked out');
@@ -188,7 +189,7 @@ export function managementTests(plant, open) {
     await confirm(tab, 'Save', { Description: MARKUP });
     await sees(rowOf(tab, 'publish as ana'), MARKUP);
     assert.equal((await publish()).status, 200);
-    await press(tab, 'Revoke');
+    await act(tab, 'Revoke');
     await confirm(tab, 'Revoke');
     assert.equal((await publish()).status, 401);
   });
@@ -200,12 +201,12 @@ export function managementTests(plant, open) {
     const tab = await open(pageOf('retired'));
     await sees(tab, 'offline');
     await plant.call('MessageService/Publish', { topic: 'retired', qos: 1 });
-    await press(tab, 'Purge queue');
+    await act(tab, 'Purge queue');
     await confirm(tab, 'Purge');
     await sees(tab, 'Messages dropped: 1');
-    await press(tab, 'Delete session');
+    await act(tab, 'Delete session');
     await confirm(tab, 'Delete');
-    await sees(tab, 'no session');
+    await sees(tab.getByRole('heading', { level: 1 }), 'no session');
   });
 
   test('a work queue is created, edited and deleted', async () => {
@@ -250,7 +251,7 @@ export function managementTests(plant, open) {
     await sees(part(reader, 'History'), '4 B');
 
     await follow(tab, 'Streams');
-    await press(rowOf(tab, 'weather'), 'Erase');
+    await act(rowOf(tab, 'weather'), 'Erase');
     await fill(tab, { 'Topic filter': 'outside' });
     await press(tab, 'Count');
     await sees(tab, 'Matching messages: 5');
@@ -280,7 +281,7 @@ export function managementTests(plant, open) {
     assert.equal(await tab.locator('[name=password]').inputValue(), '****');
     await fill(tab, { Topics: 'hook/#' });
     await press(tab, 'Save');
-    await press(rowOf(tab, 'hook'), 'Test');
+    await act(rowOf(tab, 'hook'), 'Test');
     await confirm(tab, 'Send');
     assert.equal(plant.target.headers.authorization, 'Bearer hidden');
     assert.equal(plant.target.headers['x-plant'], 'a=b');

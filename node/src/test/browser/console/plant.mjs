@@ -97,7 +97,7 @@ export class Plant {
   }
 
   async #launch(program, options) {
-    const env = { ...process.env, CARILLON_JAVA_OPTS: SHORT_LIFE };
+    const env = { ...process.env, CARILLON_JAVA_OPTS: `${SHORT_LIFE} ${process.env.CARILLON_JAVA_OPTS ?? ''}` };
     this.#launcher = spawn(join(BIN, program), options, { env, stdio: ['ignore', 'pipe', 'inherit'] });
     let output = '';
     await new Promise((resolve, reject) => {
@@ -147,7 +147,7 @@ export class Plant {
     if (role) {
       await tab.getByLabel('Token').fill(tokenOf(role));
       await tab.keyboard.press('Enter');
-      await tab.getByRole('button', { name: 'Log out' }).waitFor();
+      await tab.getByRole('search').waitFor();
     }
     return tab;
   }

@@ -6,10 +6,11 @@ import { fill, press } from './steps.mjs';
 
 const FOLDER = new URL('../../../../docs/images/', import.meta.url);
 
-/** How long the charts get to fill; they have room for 900. */
-const SECONDS = Number(process.argv[2] ?? 180);
+/** How long the charts get to fill; they have room for 300. */
+const SECONDS = Number(process.argv[2] ?? 270);
 
 const plant = new Plant();
+let traffic;
 const topicOf = (i) => `plant/hall-${1 + (i % 3)}/press-${i}/temperature`;
 const reading = () => JSON.stringify({ celsius: Number((60 + 5 * Math.random()).toFixed(1)) });
 
@@ -17,6 +18,8 @@ async function draw(name, page, text, { prepare, ...options } = {}) {
   const tab = await plant.open(page, options);
   await prepare?.(tab);
   await tab.getByText(text).first().waitFor();
+  await tab.locator('.health').waitFor();
+  await pause(1000); // for the parts that load later
   await tab.screenshot({ path: fileURLToPath(new URL(`${name}.png`, FOLDER)) });
   await tab.close();
 }
@@ -32,17 +35,31 @@ try {
   await away.subscribeAsync('plant/hall-2/press-1/#', { qos: 1 });
   await away.endAsync();
   const presses = [];
+  for (let i = 1; i <= 6; i++)
+    await plant.call('UserService/CreateUser', {
+      name: `press-${i}`,
+      generateSecret: true,
+      groups: ['presses'],
+      description: `Hall ${1 + (i % 3)}`,
+      disabled: i === 4,
+    });
+  await plant.call('BanService/AddBan', { ban: { kind: 'USER', value: 'press-6', reason: 'flooding' } });
+  traffic = setInterval(() => {
+    for (const [i, device] of presses.entries()) {
+      if (device.connected && Math.random() < 0.9) device.publish(topicOf(i), reading(), { qos: 1, retain: true });
+    }
+  }, 1000);
   for (let second = 0; second < SECONDS; second++) {
     if (presses.length < 60) presses.push(await plant.connect(`press-${presses.length}`, { node: second % 3 }));
-    for (const [i, device] of presses.entries()) {
-      if (Math.random() < 0.9) device.publish(topicOf(i), reading(), { qos: 1, retain: true });
-    }
     await pause(1000);
   }
-  await draw('overview', '', 'Healthy', { viewport: { width: 1280, height: 900 } });
+  await draw('overview', '?range=5m', 'Healthy');
   await draw('explain', `explain?client=hall-display&topic=${topicOf(1)}&publisher=press-1`, 'stops here', {
     viewport: { width: 1280, height: 1000 },
   });
+  const tablet = await plant.connect('service-tablet', { durable: true });
+  await new Promise((resolve) => tablet.once('close', resolve).publish('photos', Buffer.alloc(2 << 20), () => {}));
+  await pause(5000);
   await draw('client', 'client?id=service-tablet', 'celsius', {
     colorScheme: 'dark',
     viewport: { width: 1280, height: 1000 },
@@ -58,16 +75,7 @@ try {
         await tab.getByRole('button', { name }).click();
     },
   });
-  for (let i = 1; i <= 6; i++)
-    await plant.call('UserService/CreateUser', {
-      name: `press-${i}`,
-      generateSecret: true,
-      groups: ['presses'],
-      description: `Hall ${1 + (i % 3)}`,
-      disabled: i === 4,
-    });
-  await plant.call('BanService/AddBan', { ban: { kind: 'USER', value: 'press-6', reason: 'flooding' } });
-  const viewport = { width: 1280, height: 640 };
+  const viewport = { width: 1280, height: 720 };
   await draw('users', 'users', 'flooding', { viewport });
   await plant.call('GroupService/PutGroup', {
     name: 'presses',
@@ -87,6 +95,12 @@ try {
   });
   await draw('audit', 'audit', 'CreateUser', { viewport });
   await draw('listeners', 'listeners', 'CN=broker.example', { viewport });
+  plant.kill(plant.nodes[2]);
+  await pause(20_000);
+  for (let i = 2; i < presses.length; i += 3) presses[i] = await plant.connect(`press-${i}`, { node: i % 2 });
+  await pause(30_000);
+  await draw('failure', '?range=5m', 'went down');
 } finally {
+  clearInterval(traffic);
   await plant.close();
 }

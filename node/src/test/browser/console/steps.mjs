@@ -44,3 +44,32 @@ export async function takeSecret(tab) {
   assert.ok(!(await tab.content()).includes(secret));
   return secret;
 }
+
+export const PHONE = { viewport: { width: 390, height: 844 } };
+
+/** Presses the main action of a row or heading, or else the one in its menu. */
+export async function act(where, name) {
+  const button = where.getByRole('button', { name, exact: true, includeHidden: true });
+  await button.waitFor({ state: 'attached' });
+  if (!(await button.isVisible())) await where.getByRole('button', { name: /^More actions/ }).click();
+  await button.click();
+}
+
+/** Seen whole without scrolling. */
+export async function assertInView(element) {
+  await element.waitFor();
+  const { x, y, width, height } = await element.boundingBox();
+  const screen = element.page().viewportSize();
+  const box = `${element} is at ${x}, ${y} with ${width} × ${height} pixels`;
+  assert.ok(x >= 0 && y >= 0 && x + width <= screen.width && y + height <= screen.height, box);
+}
+
+/** Opens each page, waits for its text, and checks that it is accessible and no wider than the screen. */
+export async function checkPages(tab, pages) {
+  for (const [page, text] of Object.entries(pages)) {
+    await tab.goto(new URL(`#/${page}`, tab.url()).href);
+    await sees(tab.getByRole('main'), text);
+    await assertAccessible(tab);
+    assert.equal(await tab.evaluate(() => document.documentElement.scrollWidth), tab.viewportSize().width, page);
+  }
+}

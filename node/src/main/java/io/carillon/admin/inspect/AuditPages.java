@@ -3,9 +3,11 @@ package io.carillon.admin.inspect;
 import com.google.protobuf.util.Timestamps;
 import com.google.rpc.Code;
 import io.carillon.api.Refused;
+import io.carillon.api.access.Audit;
 import io.carillon.api.v1.AuditEvent;
 import io.carillon.api.v1.ListAuditEventsRequest;
 import io.carillon.api.v1.ListAuditEventsResponse;
+import io.carillon.api.v1.Total;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -29,25 +31,38 @@ final class AuditPages {
             throws Refused {
         AuditEvent after = parse(request.getPageToken());
         String text = request.getSearch().toLowerCase(Locale.ROOT);
+        List<AuditEvent> matching =
+                trail.events(request.getKind()).stream()
+                        .filter(each -> !(request.getExcludeNameLists() && Audit.isNameList(each)))
+                        .filter(each -> contains(each, text))
+                        .toList();
         return ListAuditEventsResponse.newBuilder()
                 .addAllEvents(
-                        trail.events(request.getKind()).stream()
-                                .filter(
-                                        each ->
-                                                NEWEST_FIRST.compare(each, after) > 0
-                                                        && contains(each, text))
+                        matching.stream()
+                                .filter(each -> NEWEST_FIRST.compare(each, after) > 0)
                                 .sorted(NEWEST_FIRST)
                                 .limit(size(request) + 1L)
                                 .toList())
+                .setTotal(Total.newBuilder().setCount(matching.size()))
                 .build();
     }
 
     static ListAuditEventsResponse.Builder merge(
-            Stream<ListAuditEventsResponse> shares, ListAuditEventsRequest request) {
+            Stream<ListAuditEventsResponse> responses, ListAuditEventsRequest request) {
+        List<ListAuditEventsResponse> shares = responses.toList();
         List<AuditEvent> all =
-                shares.flatMap(each -> each.getEventsList().stream()).sorted(NEWEST_FIRST).toList();
+                shares.stream()
+                        .flatMap(each -> each.getEventsList().stream())
+                        .sorted(NEWEST_FIRST)
+                        .toList();
         List<AuditEvent> page = all.stream().limit(size(request)).toList();
+        Total.Builder total =
+                Total.newBuilder()
+                        .setCount(
+                                shares.stream().mapToLong(each -> each.getTotal().getCount()).sum())
+                        .setAtLeast(!shares.stream().allMatch(ListAuditEventsResponse::hasTotal));
         return ListAuditEventsResponse.newBuilder()
+                .setTotal(total)
                 .addAllEvents(page)
                 .setNextPageToken(
                         page.size() == all.size()

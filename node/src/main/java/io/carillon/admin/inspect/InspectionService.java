@@ -61,10 +61,13 @@ public final class InspectionService extends InspectionServiceGrpc.InspectionSer
 
     private ListAuditEventsResponse auditEvents(ListAuditEventsRequest request) throws Refused {
         var responses = nodes.ask(request).understood();
-        return AuditPages.merge(
+        ListAuditEventsResponse.Builder page =
+                AuditPages.merge(
                         responses.answers().values().stream().map(NodeAnswer::getAuditEvents),
-                        request)
-                .addAllMissingNodes(responses.refusals().keySet())
-                .build();
+                        request);
+        if (!responses.refusals().isEmpty()) {
+            page.getTotalBuilder().setAtLeast(true);
+        }
+        return page.addAllMissingNodes(responses.refusals().keySet()).build();
     }
 }

@@ -1,0 +1,47 @@
+// The cluster's health in a few words, and the badge that shows it on every page.
+/** @import { Cluster, Finding } from 'carillon' */
+import { call, caller } from '../api.js';
+import { counted } from './format.js';
+
+const REFRESH_MILLIS = 10_000;
+
+export const healthBadge = Object.assign(document.createElement('a'), { href: '#/problems', hidden: true });
+
+let askedAt = 0;
+
+/** @param {Finding} finding */
+export const toneOf = ({ severity }) => (severity === 'CRITICAL' ? 'bad' : severity === 'WARNING' ? 'warn' : 'quiet');
+
+/** @param {Cluster | undefined} cluster undefined if the node does not respond */
+export function verdict(cluster) {
+  const [worst] = cluster?.warnings ?? [];
+  if (!cluster) return { tone: 'bad', text: 'Health unknown' };
+  return worst
+    ? { tone: toneOf(worst), text: counted(cluster.warnings.length, 'problem') }
+    : { tone: 'good', text: 'Healthy' };
+}
+
+/** Pages get the cluster here, so that the badge always agrees with them. */
+export async function loadCluster() {
+  askedAt = Date.now();
+  /** @type {Cluster | undefined} */
+  let cluster;
+  try {
+    cluster = await call('ClusterService/GetCluster', {}, REFRESH_MILLIS);
+    return cluster;
+  } finally {
+    const { tone, text } = verdict(cluster);
+    Object.assign(healthBadge, { className: `badge health ${tone}`, textContent: text, hidden: false });
+  }
+}
+
+/** @param {AbortSignal} closed */
+export function watchHealth(closed) {
+  function refresh() {
+    // The badge itself shows a failure.
+    if (caller && !document.hidden && Date.now() - askedAt >= REFRESH_MILLIS) loadCluster().catch(() => {});
+  }
+  const timer = setInterval(refresh, 1000);
+  closed.addEventListener('abort', () => clearInterval(timer));
+  refresh();
+}

@@ -1,0 +1,77 @@
+// An entry in the list of problems: cause, effect, next step, and where to look.
+/** @import { Finding } from 'carillon' */
+import { html } from '../toolkit.js';
+import { address, ago, badge, moment, name, span, visible } from './format.js';
+import { toneOf } from './health.js';
+
+/** @type {[RegExp, string, string][]} */
+const PAGES = [
+  [/Sink|Bridge/, 'sinks', 'sinks and bridges'],
+  [/WorkQueue/, 'work-queues', 'work queues'],
+  [/Stream/, 'streams', 'streams'],
+  [/Certificate|Crl|Handshakes/, 'listeners', 'certificates'],
+  [/Logins|Passwords|Denied|ClientsRejected/, 'denials', 'denials'],
+  [/Consumer|DeliverySlow|Qos0Dropped/, 'slow-consumers', 'slow consumers'],
+  [/Queue|MessagesDropped|DiskFills|DiskFull/, 'clients?sort=queue', 'the largest queues'],
+  [/Overloaded|LoopsLate/, 'busy-topics', 'busy topics'],
+  [/ApiToken/, 'tokens', 'tokens'],
+  [/Shard|Majority|Redundancy|Replica|NodesMissing|Zone/, 'nodes', 'nodes'],
+];
+
+/** @type {Record<string, (name: string) => string>} */
+const SUBJECTS = {
+  node: (name) => address('node', { name }),
+  client: (id) => address('client', { id }),
+  user: (name) => address('users', { name }),
+};
+
+/**
+ * The cause, with the nodes that it applies to.
+ * @param {Finding} finding
+ */
+export const headline = ({ nodes, message }) => `${nodes.length ? `${nodes.join(', ')}: ` : ''}${visible(message)}`;
+
+/** @param {Finding} finding */
+export function problemLinks({ id, alert, nodes, subjects }) {
+  const [, page, title] = PAGES.find(([ids]) => ids.test(alert || id)) ?? [];
+  const named = subjects.length ? subjects : nodes.map((node) => ({ kind: 'node', name: node }));
+  return html`<span class="links">
+    ${named.slice(0, 4).map((each) => {
+      const target = SUBJECTS[each.kind]?.(each.name);
+      return target && target !== location.hash ? html`<a href=${target}>Show ${each.kind} ${name(each.name)}</a>` : '';
+    })}
+    ${page ? html`<a href="#/${page}">Show ${title}</a>` : ''}
+    ${alert ? html`<a href=${address('runbook', { id: alert })}>Runbook: ${alert}</a>` : ''}
+  </span>`;
+}
+
+/** @param {Finding} finding */
+function period({ since, ended }) {
+  if (!since) return '';
+  if (!ended) return html`began ${ago(since)}`;
+  return html`${moment(since, true)}, for ${span((Date.parse(ended) - Date.parse(since)) / 1000)}; ended ${ago(ended)}`;
+}
+
+/**
+ * @param {Finding[]} all
+ * @param {number} [detailsMax] lines of evidence for each
+ */
+export const problemList = (all, detailsMax) =>
+  html`<ul class="problems">${all.map((each) => problem(each, detailsMax))}</ul>`;
+
+/**
+ * @param {Finding} finding
+ * @param {number | undefined} detailsMax
+ */
+function problem(finding, detailsMax) {
+  const { severity, effect, fix, ended } = finding;
+  const details = finding.details.slice(0, detailsMax);
+  const label = ended ? badge('quiet', 'ended') : badge(toneOf(finding), severity === 'ADVICE' ? 'notice' : severity);
+  return html`<li>
+    <p>${label} <strong>${headline(finding)}</strong> <span class="quiet">${period(finding)}</span></p>
+    ${details.length ? html`<ul class="evidence">${details.map((each) => html`<li>${visible(each)}</li>`)}</ul>` : ''}
+    ${effect ? html`<p><span class="term">Effect</span> ${visible(effect)}</p>` : ''}
+    ${fix && !ended ? html`<p><span class="term">Next step</span> ${visible(fix)}</p>` : ''}
+    ${problemLinks(finding)}
+  </li>`;
+}
