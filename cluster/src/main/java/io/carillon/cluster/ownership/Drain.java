@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Drain {
 
-    /** A transfer that was tried without success. */
+    /** A transfer that has failed. */
     private record Attempt(ShardId shard, NodeId to) {}
 
     private final NodeId self;
@@ -40,7 +40,7 @@ public final class Drain {
 
     private final Map<ShardId, Transfer> running = new HashMap<>();
 
-    /** What was handed over, which {@link Leaders} need not know yet. */
+    /** Completed transfers, which {@link Leaders} may not reflect yet. */
     private final Map<ShardId, Transfer> handed = new HashMap<>();
 
     private final List<ShardId> moved = new ArrayList<>();
@@ -75,7 +75,7 @@ public final class Drain {
         this.settings = settings;
     }
 
-    /** Begins; the result completes on the loop, never exceptionally. */
+    /** Starts the drain. The result completes on the loop, and never fails. */
     public CompletableFuture<DrainReport> start() {
         loop.assertInside();
         startMillis = clock.millis();
@@ -124,7 +124,7 @@ public final class Drain {
         return 2 * elapsed * total >= settings.millisMax() * (total - left + 1);
     }
 
-    /** What is left, the least tried first. */
+    /** The shards that this node still leads, those with the fewest failed transfers first. */
     private List<Ownership> led() {
         return leaders.all().stream()
                 .filter(each -> each.isLedBy(self))
@@ -153,7 +153,7 @@ public final class Drain {
             handed.put(transfer.shard(), transfer);
             moved.add(transfer.shard());
             look();
-        } else { // tried again by the next tick, not at once
+        } else { // retried at the next tick, not at once
             failures.merge(new Attempt(transfer.shard(), transfer.to()), 1, Integer::sum);
             reasons.put(
                     transfer.shard(),
@@ -181,7 +181,7 @@ public final class Drain {
         return transfer != null && transfer.fence().equals(shard.epoch());
     }
 
-    /** Shards that the node leads, or will when all this is known. */
+    /** The shards that the node leads, including those of running and completed transfers. */
     private long load(NodeId node) {
         long load = running.values().stream().filter(each -> each.to().equals(node)).count();
         for (Ownership each : leaders.all()) {

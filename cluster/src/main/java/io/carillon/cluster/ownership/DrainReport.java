@@ -7,8 +7,8 @@ import java.util.SortedMap;
 /**
  * The outcome of a drain.
  *
- * @param moved the shards that were handed over, in that order
- * @param left by number, the shards that this node still leads, each with the reason
+ * @param moved the shards that were transferred, in that order
+ * @param left the shards that this node still leads, by number, each with the reason
  * @param millis how long it took
  */
 public record DrainReport(List<ShardId> moved, SortedMap<ShardId, String> left, long millis) {

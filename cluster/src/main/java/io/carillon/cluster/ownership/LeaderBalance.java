@@ -29,7 +29,7 @@ public final class LeaderBalance {
     private final Supplier<ShardLoads> shardLoads;
     private final HotShardBalance hot = new HotShardBalance();
 
-    /** Shards that were moved, or could not be, and when, in milliseconds. */
+    /** When each shard's last transfer ended, successfully or not. */
     private final Map<ShardId, Long> tried = new HashMap<>();
 
     private long unevenSinceMillis = NEVER;
@@ -41,17 +41,16 @@ public final class LeaderBalance {
     }
 
     /**
-     * The transfer that should begin now, or null. Not to be asked while one of this node runs.
+     * The transfer that should begin now, or null. Do not call it while this node has one running.
      *
-     * @param self the node that asks, which is who gives
-     * @param shards what is known of all shards
-     * @param fit the nodes that may lead: connected, and neither draining nor lagging nor with a
-     *     slow disk
+     * @param self this node; only its own leaderships are transferred
+     * @param shards the known state of all shards
+     * @param fit the nodes that may lead: connected, and not draining, lagging or on a slow disk
      */
     public @Nullable Transfer next(
             long nowMillis, NodeId self, Collection<Ownership> shards, Set<NodeId> fit) {
         Map<NodeId, Integer> loads = loads(shards);
-        if (!fit.contains(self)) { // in a hurry
+        if (!fit.contains(self)) { // An unfit node does not wait for the view to settle.
             return nextTransferFrom(
                     self, rested(shards, nowMillis, settings.pauseMillis()), loads, fit);
         }
@@ -94,7 +93,7 @@ public final class LeaderBalance {
                 : null;
     }
 
-    /** A transfer of this node has ended, whether or not the leadership moved. */
+    /** Notes that a transfer from this node has ended, successfully or not. */
     public void ended(Transfer transfer, long nowMillis) {
         pausedUntilMillis = nowMillis + settings.pauseMillis();
         tried.put(transfer.shard(), nowMillis);
@@ -103,7 +102,7 @@ public final class LeaderBalance {
         }
     }
 
-    /** The shards that were not tried for so long, by number. */
+    /** The shards whose last transfer ended at least that long ago, by number. */
     private List<Ownership> rested(Collection<Ownership> shards, long nowMillis, long millis) {
         return shards.stream()
                 .filter(each -> nowMillis - tried.getOrDefault(each.shard(), NEVER / 2) >= millis)
@@ -111,7 +110,10 @@ public final class LeaderBalance {
                 .toList();
     }
 
-    /** Whoever is not fit gives away all it has, without a pause, each to who leads least. */
+    /**
+     * An unfit node transfers all its shards without a pause, each to the follower that leads
+     * fewest.
+     */
     private static @Nullable Transfer nextTransferFrom(
             NodeId self, List<Ownership> movable, Map<NodeId, Integer> loads, Set<NodeId> fit) {
         for (Ownership each : movable) {

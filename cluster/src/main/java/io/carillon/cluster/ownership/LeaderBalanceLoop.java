@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drives a node's {@link LeaderBalance}: looks every half second, and carries out what this node is
- * to give, one transfer at a time. On its loop.
+ * Runs a node's {@link LeaderBalance} every half second, and performs the transfers that are this
+ * node's, one at a time. On its loop.
  */
 public final class LeaderBalanceLoop {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.ownership");
@@ -60,7 +60,7 @@ public final class LeaderBalanceLoop {
         look();
     }
 
-    /** Begins no more transfers: before a {@link Drain}, say. */
+    /** Starts no more transfers, for example because a {@link Drain} follows. */
     public void stop() {
         loop.assertInside();
         stopped = true;

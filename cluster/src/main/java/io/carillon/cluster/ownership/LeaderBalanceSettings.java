@@ -4,8 +4,8 @@ package io.carillon.cluster.ownership;
  * The pace at which leaderships are balanced.
  *
  * @param settleMillis how long leaderships must have been uneven before the first one moves
- * @param pauseMillis between two transfers: what others know is that old at most
- * @param restMillis how long a shard that was moved, or could not be, stays where it is
+ * @param pauseMillis between two transfers, so that other nodes learn of each one
+ * @param restMillis how long a shard stays with its leader after a transfer, successful or not
  */
 public record LeaderBalanceSettings(long settleMillis, long pauseMillis, long restMillis) {
     public static final LeaderBalanceSettings DEFAULT =

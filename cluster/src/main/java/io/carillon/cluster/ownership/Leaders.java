@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's knowledge of each shard, from its own replicas and from other nodes: the newest wins,
- * by epoch, then by revision. Written on its loop; read by any thread.
+ * This node's view of each shard's leader, from its own replicas and from other nodes. The newest
+ * report wins, by epoch and then by revision. Written on its loop; read by any thread.
  */
 public final class Leaders {
     private final Loop loop;
@@ -28,9 +28,10 @@ public final class Leaders {
     }
 
     /**
-     * Takes what was heard of a shard; false if as much or more was known.
+     * Applies a report about a shard, and returns false if it is not newer than the known one.
      *
-     * @throws IllegalArgumentException if there is no such shard: another cluster's, say
+     * @throws IllegalArgumentException if there is no such shard, as in a report from another
+     *     cluster
      */
     public boolean learn(Ownership heard) {
         loop.assertInside();
@@ -47,7 +48,9 @@ public final class Leaders {
         return true;
     }
 
-    /** The node is gone: until it or another leader speaks up, its shards have none. */
+    /**
+     * The node has gone. Its shards have no known leader until it or a successor announces itself.
+     */
     public void lost(NodeId node) {
         loop.assertInside();
         for (Ownership each : all()) {
@@ -71,18 +74,18 @@ public final class Leaders {
         listeners.add(listener);
     }
 
-    /** What is known of a shard, or null. Any thread. */
+    /** The known state of a shard, or null. Any thread. */
     public @Nullable Ownership of(ShardId shard) {
         return known.get(shard.number());
     }
 
-    /** Who leads a shard, or null while that is not known. Any thread. */
+    /** The shard's leader, or null while that is unknown. Any thread. */
     public @Nullable NodeId leader(ShardId shard) {
         Ownership ownership = of(shard);
         return ownership == null ? null : ownership.leader();
     }
 
-    /** All that is known, by shard. Any thread. */
+    /** The state of all known shards, by number. Any thread. */
     public List<Ownership> all() {
         List<Ownership> all = new ArrayList<>(known.length());
         for (int i = 0; i < known.length(); i++) {
@@ -114,7 +117,6 @@ public final class Leaders {
         }
     }
 
-    /** How many shards there are. */
     public int shards() {
         return known.length();
     }

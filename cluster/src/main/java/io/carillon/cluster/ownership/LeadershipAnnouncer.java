@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps {@link Leaders} and the {@link OwnershipView} in step: says what this node's own replicas
- * know, repeats from time to time what it leads, since a word may be lost or overwritten by an
- * older one, and learns what others say. On its loop.
+ * Keeps {@link Leaders} and the {@link OwnershipView} in sync. It announces what this node's
+ * replicas know, and applies the announcements of other nodes. It also repeats its own leaderships
+ * periodically, because an announcement may be lost or overwritten by an older one. On its loop.
  */
 public final class LeadershipAnnouncer {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.ownership");
@@ -29,7 +29,7 @@ public final class LeadershipAnnouncer {
     private final OwnershipView view;
     private final Loop loop;
 
-    /** By number, what this node said of the shards that it leads. */
+    /** This node's latest announcement for each shard that it leads, by number. */
     private final Map<Integer, Ownership> led = new TreeMap<>();
 
     /** The shards whose replica here has raised its term, and has known no leader since. */
@@ -42,7 +42,7 @@ public final class LeadershipAnnouncer {
         this.loop = loop;
     }
 
-    /** Begins to listen and to repeat. */
+    /** Starts listening, and repeating announcements. */
     public void start() {
         loop.assertInside();
         view.listen(heard -> loop.execute(() -> learn(heard)));
@@ -50,7 +50,7 @@ public final class LeadershipAnnouncer {
     }
 
     /**
-     * This node leads the shard, or goes on to and its followers have changed.
+     * This node has become the shard's leader, or its set of in-sync followers has changed.
      *
      * @param inSync the followers that could take over without a pause
      */
@@ -71,9 +71,9 @@ public final class LeadershipAnnouncer {
     }
 
     /**
-     * This node does not lead the shard, but has a replica of it.
+     * This node has a replica of the shard, but does not lead it.
      *
-     * @param leader as the replica heard, or null while it knows none
+     * @param leader the leader that the replica knows, or null
      */
     public void follows(
             ShardId shard, Epoch epoch, @Nullable NodeId leader, Collection<Voter> voters) {
@@ -117,7 +117,7 @@ public final class LeadershipAnnouncer {
         for (Ownership each : List.copyOf(led.values())) {
             Ownership known = leaders.of(each.shard());
             if (known != null && known.epoch().compareTo(each.epoch()) > 0) {
-                led.remove(each.shard().number()); // its own replica will say so soon
+                led.remove(each.shard().number()); // the local replica will soon report that too
             } else {
                 leads(each.shard(), each.epoch(), each.voters(), each.inSync());
             }

@@ -10,22 +10,23 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evens out loads by moving one piece at a time: from a node to one that has at least two less, if
- * need be by way of others. When no step is left, no sequence of moves makes it more even.
+ * Balances loads by moving one unit at a time, from a node to one that has at least two fewer, if
+ * necessary through intermediate nodes. When no step is left, no sequence of moves improves the
+ * balance.
  */
 final class LoadBalancing {
 
-    /** A node gives one of its pieces to another. */
+    /** One unit moves from one node to another. */
     record Step<N>(N from, N to) {}
 
     private LoadBalancing() {}
 
     /**
-     * The next step, or null if there is none. Of a way by others it is the last one: the load at
-     * its beginning then has a shorter way. The same input gives the same step.
+     * The next step, or null if there is none. For a path through intermediate nodes it returns the
+     * last hop, which shortens the path that remains. The result is deterministic.
      *
-     * @param nodes in an order that decides between equals
-     * @param canGive whether the first has a piece that the second can take
+     * @param nodes in the order that breaks ties
+     * @param canGive whether the first node has a unit that the second can take
      */
     static <N> @Nullable Step<N> next(
             List<N> nodes, ToIntFunction<N> load, BiPredicate<N, N> canGive) {

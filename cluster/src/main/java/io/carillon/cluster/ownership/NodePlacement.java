@@ -4,9 +4,9 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.Voter;
 
 /**
- * A place for replicas: a node, its disk, and what it shares with others that may fail together.
+ * A place for replicas: a node with its disk, and its failure zone.
  *
- * @param zone the same for nodes that may fail together; empty if nothing is known
+ * @param zone the same for nodes that may fail together; empty if unknown
  */
 public record NodePlacement(Voter voter, String zone) {
 

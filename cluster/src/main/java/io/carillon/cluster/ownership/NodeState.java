@@ -1,9 +1,9 @@
 package io.carillon.cluster.ownership;
 
 /**
- * A node as the planner of slots sees it.
+ * A node as the {@link ReassignmentPlanner} sees it.
  *
- * @param reachable whether it is a member now and could take a replica
+ * @param reachable whether it is a member now, and so could receive a replica
  */
 public record NodeState(NodePlacement placement, boolean reachable, Intent intent) {
 
@@ -11,7 +11,9 @@ public record NodeState(NodePlacement placement, boolean reachable, Intent inten
     public enum Intent {
         /** Keeps its replicas, even while it is down, and takes new ones. */
         STAYS,
-        /** Gives up its replicas one by one, to be stopped once it has none. */
+        /**
+         * Is being decommissioned: its replicas move away, and it may be stopped once it has none.
+         */
         LEAVES,
         /** Was removed, or has been down for too long: its replicas are rebuilt elsewhere. */
         GONE

@@ -11,15 +11,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The known state of a shard: who leads it, and who holds it. Advice, never proof: whoever acts on
- * it is fenced by the epoch.
+ * The known state of a shard: its leader and its replicas. It may be outdated, so every action that
+ * relies on it is fenced by the epoch.
  *
- * @param epoch of the leader, with the generation of the voters
- * @param revision orders what is said within an epoch: {@link #NO_LEADER}, {@link #HEARSAY}, or
- *     from {@link #FIRST_OF_LEADER} on what the leader itself said, counted up
+ * @param epoch the leader's term, with the generation of the voters
+ * @param revision orders the reports within an epoch: {@link #NO_LEADER}, {@link #HEARSAY}, and
+ *     then the leader's own announcements, which count up from {@link #FIRST_OF_LEADER}
  * @param leader null while none is known
- * @param voters of the generation, the leader among them
- * @param inSync the followers that could take over without a pause, as the leader says
+ * @param voters of the generation, including the leader
+ * @param inSync the followers that could take over without a pause, according to the leader
  */
 public record Ownership(
         ShardId shard,
@@ -40,27 +40,29 @@ public record Ownership(
         inSync = NodeId.sorted(inSync);
     }
 
-    /** What a voter knows while it waits for the election in that epoch. */
+    /** The state at a voter that waits for the election in that epoch. */
     public static Ownership leaderless(ShardId shard, Epoch epoch, List<Voter> voters) {
         return new Ownership(shard, epoch, NO_LEADER, null, voters, Set.of());
     }
 
-    /** What a follower knows: the leader has not spoken itself. */
+    /** The state as a follower reports it, before the leader's own announcement. */
     public static Ownership heard(ShardId shard, Epoch epoch, NodeId leader, List<Voter> voters) {
         return new Ownership(shard, epoch, HEARSAY, leader, voters, Set.of());
     }
 
-    /** A newer one replaces an older one, wherever it comes from. */
+    /** A newer state replaces an older one, whichever node reports it. */
     public boolean isNewerThan(Ownership other) {
         return AGE.compare(this, other) > 0;
     }
 
-    /** The same, but nobody is known to lead: not newer, since it is only a guess. */
+    /** A copy without a leader. It is only a guess, so it does not count as newer. */
     public Ownership withoutLeader() {
         return new Ownership(shard, epoch, revision, null, voters, Set.of());
     }
 
-    /** The same, but its leader has stopped to lead: newer than all that it said before. */
+    /**
+     * A copy for a leader that has stepped down. It is newer than all its earlier announcements.
+     */
     public Ownership abdicated() {
         return new Ownership(shard, epoch, revision + 1, null, voters, Set.of());
     }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** An {@link Ownership} as bytes, with a version in front, as nodes share it. */
+/** The versioned encoding of an {@link Ownership}, in which nodes share it. */
 public final class OwnershipBytes {
     private static final byte VERSION = 1;
 
@@ -42,15 +42,15 @@ public final class OwnershipBytes {
                 out.writeUTF(each.name());
             }
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // not in memory
+            throw new UncheckedIOException(e); // a byte array stream does not fail
         }
         return bytes.toByteArray();
     }
 
     /**
-     * Reads what {@link #encode} made.
+     * Decodes the result of {@link #encode}.
      *
-     * @throws IllegalArgumentException if it is damaged or of a version that this release lacks
+     * @throws IllegalArgumentException if it is corrupt, or has an unknown version
      */
     public static Ownership decode(byte[] bytes) {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));

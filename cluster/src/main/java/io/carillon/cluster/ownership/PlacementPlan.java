@@ -13,16 +13,16 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicas of all shards while a plan is worked out. Zones come before loads: no step slots
- * replicas of a shard closer together than they are. One thread.
+ * The replicas of all shards while a plan is being computed. Zones take priority over load: no step
+ * concentrates a shard's replicas in fewer zones. Not thread-safe.
  */
 final class PlacementPlan {
     static final Comparator<NodePlacement> BY_VOTER = Comparator.comparing(NodePlacement::voter);
 
-    /** A replica that changes its slot. */
+    /** A replica that moves to another node. */
     record Move(int shard, NodePlacement from, NodePlacement to) {}
 
-    /** Who may be given replicas, in the order of their names. */
+    /** The nodes that may receive replicas, sorted by name. */
     private final List<NodePlacement> takers;
 
     private final List<Set<NodePlacement>> slots = new ArrayList<>();
@@ -84,12 +84,18 @@ final class PlacementPlan {
         }
     }
 
-    /** Who wants the shard most, of those furthest from its other replicas; null if all have it. */
+    /**
+     * The best-ranked node among those whose zones have the fewest replicas of the shard; null if
+     * every node has one.
+     */
     @Nullable NodePlacement keenest(int shard) {
         return choose(shard, Comparator.comparingInt(placement -> 0));
     }
 
-    /** Who has least, of those furthest from the shard's other replicas; null if all have it. */
+    /**
+     * The least loaded node among those whose zones have the fewest replicas of the shard; null if
+     * every node has one.
+     */
     @Nullable NodePlacement idlest(int shard) {
         return choose(shard, Comparator.comparingInt(this::load));
     }
@@ -109,7 +115,10 @@ final class PlacementPlan {
                 .orElse(null);
     }
 
-    /** Who is least missed, of those that may go: it shares its zone, and has most. */
+    /**
+     * The replica to remove: by the given order, then from the fullest zone, then from the most
+     * loaded node.
+     */
     @Nullable NodePlacement mostDispensable(int shard, Comparator<NodePlacement> first) {
         return slots.get(shard).stream()
                 .max(
@@ -120,7 +129,8 @@ final class PlacementPlan {
     }
 
     /**
-     * Moves one replica to a zone with fewer of its shard, and returns how; null if none is there.
+     * Moves one replica to a zone with fewer replicas of its shard. Returns the move, or null if
+     * there is none.
      *
      * @param movable the shards that may be changed
      */
@@ -143,8 +153,8 @@ final class PlacementPlan {
     }
 
     /**
-     * Moves one replica so that the takers' loads get more even, and returns how; null once they
-     * are as even as the zones allow.
+     * Moves one replica to balance the nodes' loads. Returns the move, or null once they are as
+     * even as the zones allow.
      *
      * @param movable the shards that may be changed
      */
@@ -165,7 +175,7 @@ final class PlacementPlan {
         return new Move(shard, from, to);
     }
 
-    /** What the one can give to the other: of all shards, the one that it wants most. */
+    /** Of the shards that can move between these nodes, the one that ranks the receiver highest. */
     private @Nullable Integer shardFor(NodePlacement from, NodePlacement to, IntPredicate movable) {
         Integer best = null;
         for (int shard = 0; shard < slots.size(); shard++) {
@@ -195,7 +205,7 @@ final class PlacementPlan {
         return placement.zone().equals(primaryZone);
     }
 
-    /** Replicas of the shard in the home's zone. */
+    /** How many replicas of the shard are in that node's zone. */
     private int inZone(int shard, NodePlacement placement) {
         int count = 0;
         for (NodePlacement each : slots.get(shard)) {

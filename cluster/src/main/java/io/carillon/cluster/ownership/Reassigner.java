@@ -2,15 +2,15 @@ package io.carillon.cluster.ownership;
 
 import java.util.concurrent.CompletionStage;
 
-/** Gives shards other voters; what {@link ReassignmentLoop} ask of the shards' log. */
+/** Changes the voters of shards. {@link ReassignmentLoop} needs this from the shards' log. */
 @FunctionalInterface
 public interface Reassigner {
 
     /**
-     * Begins to give a shard that this node leads the voters of the move, or some on the way to
-     * them. Completes, on any thread, once the next generation is in force; exceptionally, with a
-     * reason for people, if nothing is known to have come of it. Never blocks; bounded in time by
-     * whoever implements it.
+     * Starts moving a shard that this node leads to the move's voters, or to an intermediate set.
+     * The stage completes, on any thread, once the next generation is in effect. It fails with a
+     * readable reason if that is not known to have happened. Never blocks; implementations must
+     * time out.
      */
     CompletionStage<Void> begin(Reassignment move);
 }

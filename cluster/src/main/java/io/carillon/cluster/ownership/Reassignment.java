@@ -5,14 +5,14 @@ import io.carillon.cluster.Voter;
 import java.util.List;
 
 /**
- * A shard that is to get other voters: the new ones are filled, then the generation is sealed and
- * the next one begins.
+ * A change of a shard's voters: its current generation is sealed, and the next one begins with the
+ * new voters.
  *
- * @param generation the one to be sealed; if it is sealed already, this is void
+ * @param generation the one to seal; if it is already sealed, the change does not apply
  * @param from the voters of that generation
  * @param to the voters of the next
- * @param bytesPerSecond at which new replicas may be filled
- * @param reason for people
+ * @param bytesPerSecond the limit for rebuilding new replicas
+ * @param reason for the log
  */
 public record Reassignment(
         ShardId shard,

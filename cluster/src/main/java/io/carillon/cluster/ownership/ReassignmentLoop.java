@@ -18,22 +18,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drives a node's {@link ReassignmentPlanner}: looks every second, and carries out what concerns
- * shards that this node leads. Every node plans for all shards, from the same view the same; so
- * nobody coordinates, and the limit of moves at a time holds for all nodes together. A move counts
- * until the new voters are in sync. On its loop.
+ * Runs a node's {@link ReassignmentPlanner} every second, and performs the moves of the shards that
+ * this node leads. Every node plans for all shards, and the same view yields the same plan. So no
+ * coordinator is needed, and the limit on concurrent moves holds for the whole cluster. A move
+ * counts until its new voters are in sync. On its loop.
  */
 public final class ReassignmentLoop {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.ownership");
     private static final long LOOK_MILLIS = 1_000;
 
-    /** How long nodes must neither have come nor gone, so that all know of it. */
+    /**
+     * How long the membership must be unchanged before a move, so that all nodes have the same
+     * view.
+     */
     private static final long SETTLE_MILLIS = 3_000;
 
-    /** How long a shard whose move failed is left alone. */
+    /** The delay before a failed move is retried. */
     private static final long REST_MILLIS = 5_000;
 
-    /** How long a move is waited for; whatever becomes of it then, it is planned anew. */
+    /** After this time a move is planned again, whatever its outcome. */
     private static final long MOVE_MILLIS_MAX = 60_000;
 
     private final NodeId self;
@@ -52,12 +55,12 @@ public final class ReassignmentLoop {
     private boolean stopped;
 
     /**
-     * Rounds that are to be started.
+     * Creates the loop; call {@link #start} next.
      *
-     * @param reassign plans by the settings of the moment
-     * @param shards how many there are; nothing is planned before something is known of each
-     * @param homes where replicas are or may be, asked for on the loop each time; empty while this
-     *     node is not to judge
+     * @param reassign supplies a planner with the current settings
+     * @param shards the number of shards; nothing is planned until the state of each is known
+     * @param homes the nodes that have or may receive replicas, evaluated on the loop each time;
+     *     empty while this node must not plan
      */
     public ReassignmentLoop(
             NodeId self,
@@ -84,7 +87,7 @@ public final class ReassignmentLoop {
         look();
     }
 
-    /** Begins no more moves: before a {@link Drain}, say. */
+    /** Starts no more moves, for example because a {@link Drain} follows. */
     public void stop() {
         loop.assertInside();
         stopped = true;
@@ -141,9 +144,9 @@ public final class ReassignmentLoop {
     private void ended(Attempt attempt, @Nullable Throwable failure) {
         Reassignment move = attempt.move;
         if (!running.remove(move.shard(), attempt)) {
-            return; // it has ended before: another one may be under way
+            return; // it has already ended, and another attempt may be running
         }
-        // Also after a success: until the others' view and this one's have the new voters.
+        // Also pause after a success, until all nodes' views have the new voters.
         restUntilMillis.put(
                 move.shard(), clock.millis() + (failure == null ? LOOK_MILLIS : REST_MILLIS));
         if (failure != null) {
@@ -154,7 +157,7 @@ public final class ReassignmentLoop {
         }
     }
 
-    /** What this node carries out, and the shards whose new voters are still being filled. */
+    /** This node's running moves, and the shards whose replicas are still being rebuilt. */
     private Collection<Reassignment> underWay(List<Ownership> all, Set<NodeState> present) {
         Set<NodeState> staying = new LinkedHashSet<>(present);
         staying.removeIf(each -> !each.takes());
@@ -197,7 +200,7 @@ public final class ReassignmentLoop {
         blocked = now;
     }
 
-    /** One time that a move is tried; no other one equals it. */
+    /** One attempt at a move. It is compared by identity. */
     private static final class Attempt {
         private final Reassignment move;
 

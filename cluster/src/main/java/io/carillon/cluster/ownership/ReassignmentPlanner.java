@@ -42,9 +42,9 @@ public final class ReassignmentPlanner {
     /**
      * The moves to begin now.
      *
-     * @param shards what is known of all shards
-     * @param homes all nodes that hold or may take replicas; one that is not named is away
-     * @param running moves that were begun and have not ended
+     * @param shards the known state of all shards
+     * @param homes all nodes that hold or may receive replicas; any other node counts as down
+     * @param running moves that have begun but not ended
      */
     public ReassignmentPlan plan(
             Collection<Ownership> shards,
@@ -53,7 +53,7 @@ public final class ReassignmentPlanner {
         return new Planning(settings, shards, homes, running).plan(mixedReleases);
     }
 
-    /** One plan in the making. */
+    /** The state of one planning run. */
     private static final class Planning {
         private final ReassignmentSettings settings;
         private final List<Ownership> shards;
@@ -118,7 +118,10 @@ public final class ReassignmentPlanner {
                                             && !state.placement().zone().isEmpty());
         }
 
-        /** As it will be when what runs has ended, without those who don't stay. */
+        /**
+         * Enters the replicas as they will be after the running moves, without nodes that do not
+         * stay.
+         */
         private void assignReplicas() {
             for (NodeState each : homes.values()) {
                 if (each.intent() == NodeState.Intent.STAYS) {
@@ -138,7 +141,7 @@ public final class ReassignmentPlanner {
             }
         }
 
-        /** The shards that don't have the voters they should, the most endangered first. */
+        /** The shards with the wrong set of voters, those with the fewest reachable ones first. */
         private List<Integer> repairs() {
             int wanted = ShardMap.voterCount(Math.max(1, staying.size()), settings.replicas());
             List<Integer> repairs = new ArrayList<>();
@@ -177,7 +180,10 @@ public final class ReassignmentPlanner {
             begin(index, "replicas are missing, or on retiring or removed nodes");
         }
 
-        /** Zones, then loads; where all voters are there, so that nothing is at risk meanwhile. */
+        /**
+         * Spreads replicas over zones, and then balances load. It moves only shards whose voters
+         * are all reachable, so that no data is at risk meanwhile.
+         */
         private void improve(boolean spread) {
             Set<Integer> begun = new TreeSet<>();
             while (running.size() + begin.size() < settings.movesMax()) {
@@ -225,7 +231,7 @@ public final class ReassignmentPlanner {
             }
         }
 
-        /** Whether the voter is to keep its slot: not with another disk in its node. */
+        /** Whether the voter keeps its replica. It does not if its node now has another disk. */
         private boolean stays(Voter voter) {
             NodeState state = homes.get(voter.node());
             return state == null

@@ -1,11 +1,11 @@
 package io.carillon.cluster.ownership;
 
 /**
- * The limits on giving shards new voters.
+ * The limits on changing the voters of shards.
  *
- * @param replicas voters of each shard, where there are as many nodes
- * @param movesMax shards that change at a time
- * @param bytesPerSecond that filling new replicas may take, of all moves together
+ * @param replicas the replication factor, if there are that many nodes
+ * @param movesMax how many shards may change at a time
+ * @param bytesPerSecond the limit for rebuilding replicas, for all moves together
  */
 public record ReassignmentSettings(int replicas, int movesMax, long bytesPerSecond) {
     public ReassignmentSettings {
@@ -15,7 +15,7 @@ public record ReassignmentSettings(int replicas, int movesMax, long bytesPerSeco
         }
     }
 
-    /** What one move may take, so that all together stay within the budget. */
+    /** Each move's share of the bandwidth. */
     long bytesPerSecondEach() {
         return bytesPerSecond / movesMax;
     }

@@ -4,9 +4,8 @@ import io.carillon.cluster.NodeId;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Ranks nodes for a shard by rendezvous hashing: a hash of both, so that each shard ranks the nodes
- * in an order of its own, which a node more or less does not change. Fixed for ever: all releases
- * must rank alike.
+ * Ranks nodes for a shard by rendezvous hashing. Each shard has its own order of the nodes, which
+ * adding or removing a node does not disturb. Never change it: all releases must rank alike.
  */
 final class Rendezvous {
     private static final long FNV_BASIS = 0xcbf29ce484222325L;
@@ -23,12 +22,12 @@ final class Rendezvous {
         nodeHash = mix(hash);
     }
 
-    /** The node with the highest one wants the shard most. */
+    /** The node with the highest score ranks first for the shard. */
     long score(int shard) {
         return mix(nodeHash + shard * GOLDEN);
     }
 
-    /** Spreads each bit over all others. */
+    /** A finalizer in which each input bit affects all output bits. */
     private static long mix(long value) {
         long mixed = (value ^ (value >>> 30)) * 0xbf58476d1ce4e5b9L;
         mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;

@@ -9,11 +9,11 @@ import java.util.stream.IntStream;
 /**
  * The voters of each shard.
  *
- * @param voters by the number of the shard, each list in the order of names
+ * @param voters by shard number, each list sorted by name
  */
 public record ShardMap(List<List<Voter>> voters) {
 
-    /** Voters of a shard at most. */
+    /** The most voters that a shard can have. */
     public static final int VOTERS_MAX = 5;
 
     public ShardMap {
@@ -21,13 +21,12 @@ public record ShardMap(List<List<Voter>> voters) {
     }
 
     /**
-     * The map that nodes start with: depends on nothing but its arguments, in whatever order the
-     * homes come. Each shard has the nodes that want it most by a stable hash, in different zones
-     * as far as there are, and moved on until loads are even: without zones they differ by one at
-     * most.
+     * The initial placement. It depends only on its arguments, and not on the order of the nodes.
+     * Each shard gets its best-ranked nodes, in different zones where possible. Replicas then move
+     * until the loads are even; without zones they differ by at most one.
      *
-     * @param replicas how many voters a shard is to have; see {@link #voterCount}
-     * @throws IllegalArgumentException if there are no homes, or a node is named twice
+     * @param replicas the replication factor; see {@link #voterCount}
+     * @throws IllegalArgumentException if there are no nodes, or if one occurs twice
      */
     public static ShardMap place(int shards, int replicas, Collection<NodePlacement> homes) {
         if (homes.isEmpty()
@@ -45,7 +44,7 @@ public record ShardMap(List<List<Voter>> voters) {
                 plan.assign(shard, placement);
             }
         }
-        // Each step that isn't neutral brings two loads nearer, so this many are never needed.
+        // Each effective step brings two loads closer, so this bound is never reached.
         for (int step = 0; step < 2 * shards * count; step++) {
             if (plan.even(shard -> true) == null) {
                 break;
@@ -55,8 +54,8 @@ public record ShardMap(List<List<Voter>> voters) {
     }
 
     /**
-     * How many voters a shard has: what was asked for, as far as there are nodes. It is never four,
-     * which would cost a copy and tolerate no second loss.
+     * How many voters a shard has: the replication factor, if there are enough nodes. It is never
+     * four, which costs a replica without tolerating a second failure.
      *
      * @param nodes at least 1
      * @param replicas at least 1
@@ -66,7 +65,6 @@ public record ShardMap(List<List<Voter>> voters) {
         return count == 4 ? 3 : count;
     }
 
-    /** How many shards there are. */
     public int shards() {
         return voters.size();
     }

@@ -5,8 +5,8 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 
 /**
- * A leadership that is to move.
+ * A planned leadership transfer.
  *
- * @param fence the epoch in which {@code from} leads; in another one the transfer is void
+ * @param fence the epoch in which {@code from} leads; the transfer is invalid in any other
  */
 public record Transfer(ShardId shard, Epoch fence, NodeId from, NodeId to) {}

@@ -2,14 +2,14 @@ package io.carillon.cluster.ownership;
 
 import java.util.concurrent.CompletionStage;
 
-/** Moves leaderships; what a drain asks of the shards' log. */
+/** Transfers leaderships. Draining and balancing need this from the shards' log. */
 @FunctionalInterface
 public interface Transfers {
 
     /**
-     * Hands a shard that this node leads to a follower. Completes, on any thread, once the follower
-     * leads; exceptionally, with a reason for people, if it does not and this node may go on. Never
-     * blocks; bounded in time by whoever implements it.
+     * Transfers a shard that this node leads to a follower. The stage completes, on any thread,
+     * once the follower leads. It fails with a readable reason if it does not, and this node may
+     * then still lead. Never blocks; implementations must time out.
      */
     CompletionStage<Void> begin(Transfer transfer);
 }

@@ -1,7 +1,6 @@
 /**
- * Which nodes hold and which lead each shard: where replicas go, which leaderships to move, and who
- * is known to lead. Decisions only: whoever drives them gives the view and the time, and carries
- * out what is said.
+ * Decides where each shard's replicas go and which leaderships move, and tracks the known leaders.
+ * These classes only decide: their callers supply the view and the time, and carry out the results.
  */
 @NullMarked
 package io.carillon.cluster.ownership;

@@ -15,9 +15,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes that have left and may not know it: until their lease is over they go on telling their
- * clients what they have stored. So nobody else may take a client's place, nor its will be
- * published, before that; or before the node's process is known to have ended. On the cluster loop.
+ * Tracks nodes that have left the cluster but may not know it. Until its lease ends, such a node
+ * may still acknowledge its clients' messages. So no other connection may replace one of its
+ * clients, and no will of theirs may be published, until that lease has ended or the node's process
+ * is known to have exited. On the cluster loop.
  */
 public final class DepartedNodes implements MembersListener {
     private final Function<NodeId, Runnable> gone;
@@ -26,7 +27,7 @@ public final class DepartedNodes implements MembersListener {
     private final Consumer<NodeId> ended;
     private final LiveIncarnations incarnations;
 
-    /** The members. */
+    /** The current members. */
     private final Map<NodeId, Incarnation> there = new HashMap<>();
 
     private final Map<NodeId, Farewell> open = new HashMap<>();
@@ -34,14 +35,14 @@ public final class DepartedNodes implements MembersListener {
     private record Farewell(Peer peer, List<Runnable> then) {}
 
     /**
-     * Nobody has left.
+     * Starts with no departed node.
      *
-     * @param gone told of a node that has left, or was started anew; returns what is to be done
-     *     once it acts on nothing of before
-     * @param isDeserted tells whether the process of a node has ended
-     * @param outlast runs a task once a node that has left acts on nothing of before
-     * @param ended told of a node whose process has ended
-     * @param incarnations kept: the starts that are members, or may act on what they were
+     * @param gone called when a node has left or restarted; returns the task to run once it can no
+     *     longer act
+     * @param isDeserted checks whether a node's process has exited
+     * @param outlast runs a task once the lease of a departed node has ended
+     * @param ended called when a node's process has exited
+     * @param incarnations updated with those that are members, or may still act as members
      */
     public DepartedNodes(
             Function<NodeId, Runnable> gone,
@@ -56,7 +57,7 @@ public final class DepartedNodes implements MembersListener {
         this.incarnations = incarnations;
     }
 
-    /** Those that may act on what they were. */
+    /** The departed nodes that may still act. */
     public Set<NodeId> open() {
         return open.keySet();
     }
@@ -81,7 +82,7 @@ public final class DepartedNodes implements MembersListener {
         }
     }
 
-    /** Earlier starts of the node have ended, as a disk is open once. */
+    /** A node's earlier incarnations have ended, because a data directory can be open only once. */
     @Override
     public void joined(Peer peer) {
         there.put(peer.node(), peer.incarnation());

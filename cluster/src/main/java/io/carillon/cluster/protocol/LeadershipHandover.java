@@ -87,7 +87,7 @@ public final class LeadershipHandover {
         evacuateIfUnfit();
     }
 
-    /** Gives everything away; the others know already that this node leaves. */
+    /** Transfers all leaderships. The other nodes must already know that this one is stopping. */
     public CompletableFuture<DrainReport> all(DrainSettings settings) {
         stopped = true;
         balance.stop();

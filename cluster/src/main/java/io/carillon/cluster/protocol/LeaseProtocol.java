@@ -14,14 +14,14 @@ import io.carillon.cluster.messaging.ProtocolHost;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** The lease of this node, and what nodes tell each other of theirs. On the cluster loop. */
+/** This node's lease, and the messages that nodes exchange about theirs. On the cluster loop. */
 public record LeaseProtocol(Lease lease, PeerSender sender, RouteProtocol wants) {
     private static final long HEARD_MILLIS_MAX = 1_000;
 
     /**
-     * Asks for one with the heartbeats from now on, and hears which nodes give theirs back.
+     * Starts requesting a lease with each heartbeat, and listens for nodes that return theirs.
      *
-     * @param doubt run when others may have given this node up
+     * @param doubt runs when other nodes may have gone on without this one
      */
     public static LeaseProtocol register(
             PeerMessageDispatcher dispatcher,
@@ -55,20 +55,20 @@ public record LeaseProtocol(Lease lease, PeerSender sender, RouteProtocol wants)
         return protocol;
     }
 
-    /** The node relies on nothing any more. */
+    /** The node has returned its lease. */
     public void ended(NodeId node) {
         lease.givenBack(node);
         wants.settled();
     }
 
     /**
-     * Nobody need wait for this node any more: nothing is published here from now on. Completes
-     * once all in reach have heard it, or don't answer.
+     * Returns the lease, so that no node waits for this one any more. It must publish nothing
+     * afterwards. Completes once each reachable node has received that, or has failed to respond.
      */
     public CompletableFuture<Void> leave() {
         lease.give();
         sender.tellAll(Delivery.KEPT, PeerMessageType.DONE, new byte[0]);
-        // An answer, and be it a refusal, comes after what was told before.
+        // Any response, even a rejection, shows that the earlier message has arrived.
         return CompletableFuture.allOf(
                 sender.others().stream()
                         .map(

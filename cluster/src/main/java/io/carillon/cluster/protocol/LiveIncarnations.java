@@ -6,22 +6,22 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The starts of nodes that are members, by the numbers that they give: each begins far from any
- * other. Bounded by the members.
+ * The incarnations of members, identified by their ranges of connection numbers, which lie far
+ * apart. There is about one entry per member.
  */
 @AnyThread
 public final class LiveIncarnations {
-    /** More than a start gives to its connections. */
+    /** More connection numbers than one incarnation can use. */
     private static final long NUMBERS_MAX = 1L << 40;
 
     private final Set<Long> firstNumbers = ConcurrentHashMap.newKeySet();
 
-    /** What a start calls itself in the numbers of publications: below 0. */
+    /** The negative ID under which an incarnation numbers its publications. */
     public static long source(Incarnation start) {
         return Long.MIN_VALUE | start.random() * 31 + start.boot();
     }
 
-    /** From where on the start that calls itself so numbers its connections. */
+    /** The first connection number of the incarnation with that ID. */
     public static long firstConnection(long source) {
         return source >>> 2;
     }
@@ -38,7 +38,7 @@ public final class LiveIncarnations {
         firstNumbers.remove(firstConnection(source(start)));
     }
 
-    /** True if one of them has made the connection of that number. */
+    /** True if a live incarnation has opened the connection with that number. */
     public boolean has(long connection) {
         for (long first : firstNumbers) {
             if (connection >= first && connection - first < NUMBERS_MAX) {

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The pages of what nodes want, in a map of the whole cluster. */
+/** Stores the pages of route announcements in a {@link LookupMap}. */
 public record LookupPages(LookupMap map, BooleanSupplier finalized, BooleanSupplier serving)
         implements SharedPages {
     @Override

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** The other nodes that are members. On the cluster loop. */
+/** The other members of the cluster. On the cluster loop. */
 public final class OtherMembers implements MembersListener {
     private final Members members;
     private final Starts starts;
@@ -24,21 +24,21 @@ public final class OtherMembers implements MembersListener {
     private Runnable changed = () -> {};
 
     /**
-     * Nobody, until it listens to the members.
+     * Starts empty; register it as a listener of the members.
      *
-     * @param starts kept as members are
+     * @param starts updated as members join and leave
      */
     public OtherMembers(Members members, Starts starts) {
         this.members = members;
         this.starts = starts;
     }
 
-    /** Runs the task whenever nodes have come or gone. */
+    /** Runs the task whenever the members or the quorum change. */
     public void onChange(Runnable task) {
         changed = task;
     }
 
-    /** The nodes that may lead: those that are there and don't leave. */
+    /** The nodes that may lead: all members, including this node, that are not stopping. */
     public Set<NodeId> fit() {
         Set<NodeId> fit = new HashSet<>(there.keySet());
         fit.add(members.self());
@@ -46,7 +46,7 @@ public final class OtherMembers implements MembersListener {
         return fit;
     }
 
-    /** True if that start of the node is a member; it is told so once it can be reached. */
+    /** True if that incarnation of the node is a member. */
     public boolean isThere(NodeId node, Incarnation incarnation) {
         Peer peer = there.get(node);
         return peer != null && peer.incarnation().equals(incarnation);
@@ -57,7 +57,7 @@ public final class OtherMembers implements MembersListener {
         leaving.add(node);
     }
 
-    /** True if the node has said that it is about to stop. */
+    /** True if the node has announced that it is about to stop. */
     public boolean isLeaving(NodeId node) {
         return leaving.contains(node);
     }
@@ -67,7 +67,7 @@ public final class OtherMembers implements MembersListener {
         return NodeId.sorted(leaving);
     }
 
-    /** Where replicas may be, as far as nodes are there. */
+    /** The places for replicas on all members, including this node. */
     public List<NodePlacement> homes(NodePlacement self) {
         return Stream.concat(Stream.of(self), there.values().stream().map(OtherMembers::placement))
                 .toList();

@@ -20,12 +20,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shares the state of shards between nodes, in two ways: in a map of the whole cluster, by shard
- * number, where a node that joins finds it; and directly, which is sooner and may be lost. Each
- * node's part of the map holds the last that it said of each shard, so there are no more entries
- * than shards.
+ * Shares the state of shards between nodes in two ways: in a shared map by shard number, where a
+ * joining node finds it; and by direct messages, which are faster but may be lost. A node's part of
+ * the map has its latest announcement for each shard.
  *
- * <p>State belongs to the loop of the map.
+ * <p>Its state belongs to the map's loop.
  */
 public final class OwnershipMap implements OwnershipView, OwnPart, Follower {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
@@ -34,25 +33,31 @@ public final class OwnershipMap implements OwnershipView, OwnPart, Follower {
     private final Consumer<Ownership> direct;
     private final List<Consumer<Ownership>> listeners = new ArrayList<>();
 
-    /** What this node said last of each shard; the iterator of a writer bears its changes. */
+    /**
+     * This node's latest announcement for each shard. It may change while the map iterates over it.
+     */
     private final Map<String, byte[]> said = new ConcurrentHashMap<>();
 
-    /** The newest that others said of each shard, for listeners that come later. */
+    /**
+     * The newest announcement of other nodes for each shard, for listeners that are added later.
+     */
     private final Map<Integer, Ownership> heard = new HashMap<>();
 
     private BiConsumer<String, byte[]> map = (_, _) -> {};
 
     /**
-     * Begins with nothing said.
+     * Starts without announcements.
      *
-     * @param direct sends to all nodes in reach, on the loop
+     * @param direct sends to all reachable nodes, on the loop
      */
     public OwnershipMap(Loop loop, Consumer<Ownership> direct) {
         this.loop = loop;
         this.direct = direct;
     }
 
-    /** Puts what is said from here on into that map; it pulls what was said before. On the loop. */
+    /**
+     * Writes future announcements to that map, which fetches the earlier ones itself. On the loop.
+     */
     public void shareThrough(BiConsumer<String, byte[]> put) {
         loop.assertInside();
         map = put;
@@ -85,7 +90,7 @@ public final class OwnershipMap implements OwnershipView, OwnPart, Follower {
         said.values().forEach(peer);
     }
 
-    /** Takes what another node said directly. On the loop. */
+    /** Applies another node's announcement. On the loop. */
     public void heard(Ownership ownership) {
         loop.assertInside();
         Ownership before = heard.get(ownership.shard().number());

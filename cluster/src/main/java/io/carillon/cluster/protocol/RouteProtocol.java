@@ -12,8 +12,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hears what other nodes say of what is wanted there, from when this node's routes begin. What is
- * said before is not lost: whoever comes up is asked for everything. On the cluster loop.
+ * Passes route announcements and link events to the {@link Interest}, once that exists. Earlier
+ * announcements can be ignored, because each peer is asked for everything when it comes up. On the
+ * cluster loop.
  */
 public final class RouteProtocol {
     private static final long COUNT_MILLIS = 1_000;
@@ -35,14 +36,14 @@ public final class RouteProtocol {
         return protocol;
     }
 
-    /** The routes have begun. */
+    /** Starts passing events to that instance. */
     public void begin(Interest sharing) {
         interest = sharing;
         up.forEach(sharing::peerUp);
         count(sharing);
     }
 
-    /** What was counted within the last second; null before {@link #begin}. Any thread. */
+    /** The counters, at most a second old; null before {@link #begin}. Any thread. */
     public @Nullable InterestStats stats() {
         return stats;
     }
@@ -52,17 +53,17 @@ public final class RouteProtocol {
         loop.schedule(COUNT_MILLIS, () -> count(sharing));
     }
 
-    /** From {@link #begin} on. */
+    /** Null before {@link #begin}. */
     public @Nullable Interest interest() {
         return interest;
     }
 
-    /** True if the node has applied what is wanted here, and is waited for. */
+    /** See {@link Interest#isLevel}. */
     public boolean isLevel(NodeId node) {
         return interest != null && interest.isLevel(node);
     }
 
-    /** True if the node is in reach and has said what is wanted there. */
+    /** See {@link Interest#isMet}. */
     public boolean isMet(NodeId node) {
         return interest != null && interest.isMet(node);
     }
@@ -72,14 +73,14 @@ public final class RouteProtocol {
         return interest != null && interest.isCaughtUp();
     }
 
-    /** What is known of other nodes may be old: they are asked again. */
+    /** See {@link Interest#askAnew}. */
     public void askAnew() {
         if (interest != null) {
             interest.askAnew();
         }
     }
 
-    /** What a node was promised has ended before its time. */
+    /** See {@link Interest#settled}. */
     public void settled() {
         if (interest != null) {
             interest.settled();

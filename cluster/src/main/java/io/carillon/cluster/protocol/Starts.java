@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 @AnyThread
 public final class Starts {
-    /** What a node that is no member is said to call itself. */
+    /** The ID for a node that is not a member. */
     public static final long UNKNOWN = Long.MIN_VALUE;
 
     private static final int DEPARTED_MAX = 256;
@@ -23,7 +23,7 @@ public final class Starts {
     /** The last starts of former members, oldest first. Guarded by itself. */
     private final LinkedHashMap<NodeId, Long> departed = new LinkedHashMap<>();
 
-    /** That start of the node is a member from now on. */
+    /** That incarnation of the node has become a member. */
     public void joined(NodeId node, long start) {
         starts.put(node, start);
         synchronized (departed) {
@@ -31,7 +31,7 @@ public final class Starts {
         }
     }
 
-    /** It is not any more. */
+    /** That incarnation is no longer a member. */
     public void left(NodeId node, long start) {
         if (of(node) == start) {
             synchronized (departed) {
@@ -62,12 +62,12 @@ public final class Starts {
         }
     }
 
-    /** What the present start of a node calls itself, or {@link #UNKNOWN}. */
+    /** The ID of the node's current incarnation, or {@link #UNKNOWN}. */
     public long of(NodeId node) {
         return starts.getOrDefault(node, UNKNOWN);
     }
 
-    /** The node of a start, or null if that is no member. */
+    /** The node with that incarnation ID, or null if it is not a member. */
     public @Nullable NodeId node(long start) {
         return find(starts, start);
     }

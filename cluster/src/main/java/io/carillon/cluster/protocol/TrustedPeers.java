@@ -20,8 +20,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The peers that this node counts on: members to which there is a link, and which have said what is
- * wanted there. On the cluster loop.
+ * The peers that can be in the lease's view: members whose link is up, and which have listed the
+ * sources of their routes. On the cluster loop.
  */
 final class TrustedPeers implements PeerStatus {
     private static final int SHORT_TERMS_LEVEL = 3;
@@ -43,7 +43,7 @@ final class TrustedPeers implements PeerStatus {
     private final List<NodeId> awaited = new ArrayList<>();
 
     /**
-     * @param doubt run when others may have given this node up
+     * @param doubt runs when other nodes may have gone on without this one
      */
     TrustedPeers(
             Members members,

@@ -1,16 +1,15 @@
 package io.carillon.cluster.replication;
 
-/** A record that was not accepted: nothing was changed. No stack trace. */
+/** Thrown if a record is not accepted; nothing has been changed then. It has no stack trace. */
 public final class AppendRefused extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** The reason why a record is not accepted. */
     public enum Reason {
         /** This node does not lead the shard, or no longer under that epoch. */
         NOT_LEADER,
-        /** Too much waits to become durable; try again later. */
+        /** Too many bytes are uncommitted; try again later. */
         BUSY,
-        /** The store has failed: the disk is full, say. */
+        /** The store has failed, for example because the disk is full. */
         STORE_FAILED
     }
 

@@ -6,13 +6,13 @@ import io.carillon.storage.Store;
 import io.carillon.storage.StoreView;
 import java.nio.ByteBuffer;
 
-/** Counts the starts of a node in its store, so that each start has a generation of its own. */
+/** Counts a node's starts in its store, so that each start has its own generation. */
 final class BootCounter {
     private static final byte[] KEY = {'b', 'o', 'o', 't', 's'};
 
     private BootCounter() {}
 
-    /** The number of this start, from 1; durable on return. */
+    /** Counts this start, and returns its number, from 1. The count is durable on return. */
     static long next(Store store, Space space) {
         long number = 1 + last(store, space);
         try (Batch batch = store.newBatch()) {
@@ -29,7 +29,7 @@ final class BootCounter {
         return last == null ? 0 : ByteBuffer.wrap(last).getLong();
     }
 
-    /** Goes on behind that number. */
+    /** Sets the count, so that the next start gets a higher number. */
     static void put(Batch batch, Space space, long number) {
         batch.put(space, KEY, ByteBuffer.allocate(Long.BYTES).putLong(number).array());
     }

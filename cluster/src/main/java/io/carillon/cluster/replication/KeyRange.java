@@ -3,8 +3,8 @@ package io.carillon.cluster.replication;
 import io.carillon.storage.Space;
 
 /**
- * A part of a store: all keys of a space from {@code from} up to but without {@code to}.
+ * The keys of a space from {@code from}, inclusive, to {@code to}, exclusive.
  *
- * @param from as unsigned bytes below {@code to}
+ * @param from less than {@code to}, compared as unsigned bytes
  */
 public record KeyRange(Space space, byte[] from, byte[] to) {}

@@ -28,21 +28,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The log of a node that stands alone: a group commit on its own store.
+ * The log of a standalone node: a group commit on its own store.
  *
- * <p>A record is applied to its shard's open batch as it is appended. At the end of the turn the
- * batch is written, and the committer told; that syncs once for all that was written before by any
- * shard, and while it waits for the disk the next group gathers. There are no log entries: the
- * store's own log makes a batch whole and keeps the order.
+ * <p>An appended record is applied to its shard's open batch at once. At the end of the turn the
+ * batch is written, and the committer is notified. It syncs once for everything that any shard has
+ * written, and the next group gathers during that sync. There are no log entries, because the
+ * store's write-ahead log makes batches atomic and keeps their order.
  *
- * <p>This node leads each shard from its opening, in the generation of this start and term 1.
+ * <p>This node leads each shard once it is opened, in this start's generation and term 1.
  *
  * @param <R> the type of the records
  */
 public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.replication");
 
-    /** Where the log keeps the number of the node's starts; the store has to have it. */
+    /** Holds the count of the node's starts. The store must include this space. */
     public static final Space SPACE = new Space("log");
 
     private static final long CLOSE_MILLIS_MAX = 10_000;
@@ -62,7 +62,7 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
     private final AtomicLong uncommittedBytes = new AtomicLong();
     private final LongAdder committedRecords = new LongAdder();
 
-    /** Held while a group is committed: by the committer, or by a loop that had nothing to do. */
+    /** Held while a group is committed, by the committer or by an idle loop. */
     private final ReentrantLock committing = new ReentrantLock();
 
     private volatile boolean draining;
@@ -85,7 +85,9 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
         }
     }
 
-    /** A log that syncs on a thread of its own, {@code log-0}. The store remains the caller's. */
+    /**
+     * Starts a log that syncs on its own thread, {@code log-0}. The caller still owns the store.
+     */
     public static <R> LocalLog<R> start(Store store, LocalLogSettings settings) {
         ThreadLoop committer = ThreadLoop.start("log-0");
         try {
@@ -110,12 +112,12 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
         return new LocalLog<>(store, settings, committer, null, syncsInline);
     }
 
-    /** The generation in which a log led last on that store; 0 if there was none. */
+    /** The generation of the last log on that store; 0 if there was none. */
     public static long lastGeneration(StoreView store) {
         return BootCounter.last(store, SPACE);
     }
 
-    /** Has the next log on the store lead in a later generation than that one. */
+    /** Makes the next log on the store lead in a later generation than that one. */
     public static void leadAfter(Batch batch, long generation) {
         BootCounter.put(batch, SPACE, generation);
     }
@@ -194,19 +196,20 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
     }
 
     /**
-     * Refuses further records; the result completes once all earlier ones are on the disk, whatever
-     * the policy, and their shards told, or the store has failed. Any thread; never blocks.
+     * Rejects further records. The result completes once all earlier ones are synced, regardless of
+     * the sync policy, and their shards have been notified; or once the store has failed. Any
+     * thread; never blocks.
      */
     public CompletableFuture<Void> drain() {
         draining = true;
         CompletableFuture<Void> drained = new CompletableFuture<>();
-        // The committer counts as one, for the case without shards.
+        // The extra count covers the case without shards.
         AtomicInteger busy = new AtomicInteger(1 + loops.size());
         Runnable rested =
                 () -> {
                     if (busy.decrementAndGet() == 0
                             && !committer.offer(() -> commitTheRest(drained))) {
-                        drained.complete(null); // closed before
+                        drained.complete(null); // already closed
                     }
                 };
         for (LoopShardLogs<R> each : loops) {
@@ -224,8 +227,8 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
     }
 
     /**
-     * Drains the log, at most ten seconds, and stops the committer. Of a log made by {@link
-     * #create} it only begins to drain. The shards' loops have to be running still.
+     * Drains the log for at most ten seconds, and stops the committer. For a log from {@link
+     * #create} it only starts the drain. The shards' loops must still be running.
      */
     @Override
     public void close() {
@@ -243,7 +246,7 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
         ownCommitter.close();
     }
 
-    /** Whether committed means on the disk. */
+    /** Whether a commit waits for the sync. */
     boolean awaitsDisk() {
         return settings.sync() instanceof SyncPolicy.Always;
     }
@@ -263,15 +266,18 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
         }
         if (isIdle(loop)) {
             loop.atTurnEnd(
-                    () -> commitFrom(loop)); // once the loop's other shard logs are written, too
+                    () ->
+                            commitFrom(
+                                    loop)); // after the loop's other shard logs have been written
+                                            // too
         } else {
             committer.offer(this::commit);
         }
     }
 
     /**
-     * Syncs on the loop itself if it has nothing else to do and the disk is quick: what is alone on
-     * its way does not wait for two threads to wake up.
+     * Syncs on the loop itself if it is idle and the disk is fast, so that a lone message does not
+     * wait for two thread wake-ups.
      */
     private void commitFrom(Loop loop) {
         if (!isIdle(loop) || !committing.tryLock()) {
@@ -285,13 +291,13 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
         return loop.pending() == 0 && syncsInline.test(disk);
     }
 
-    /** A shard log has told its machine. On its loop. */
+    /** A shard log has reported a commit to its state machine. On its loop. */
     void committed(long records, long bytes) {
         uncommittedBytes.addAndGet(-bytes);
         committedRecords.add(records);
     }
 
-    /** The store has failed: no shard can make anything durable any more. Any thread. */
+    /** The store has failed, so no shard can commit any more. Any thread. */
     void fail(RuntimeException cause) {
         disk.fail(cause);
     }
@@ -318,9 +324,9 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
         deliveries.forEach(Runnable::run);
     }
 
-    /** Makes a group durable; returns what tells the loops. */
+    /** Syncs a group, and returns the tasks that notify the loops. */
     private List<Runnable> syncGroup() {
-        // First, so that what is written while the disk is busy asks again.
+        // First, so that a write during the sync requests another commit.
         commitRequested.set(false);
         List<Runnable> deliveries = new ArrayList<>(loops.size());
         for (LoopShardLogs<R> each : loops) {
@@ -344,7 +350,7 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
     private void commitTheRest(CompletableFuture<Void> drained) {
         try {
             commit();
-            syncRest(); // with another policy than always there was nothing to tell
+            syncRest(); // with any policy but "always", the commit has not synced
         } finally {
             drained.complete(null);
         }

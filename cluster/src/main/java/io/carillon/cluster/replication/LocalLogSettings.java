@@ -1,16 +1,16 @@
 package io.carillon.cluster.replication;
 
 /**
- * The sync policy and bounds of a {@link LocalLog}.
+ * The sync policy and limits of a {@link LocalLog}.
  *
- * @param congestedBytes from so many bytes appended and not committed, on the whole node, {@link
+ * @param congestedBytes from this many uncommitted bytes on the whole node, {@link
  *     ReplicatedLog#congested} is true
- * @param uncommittedBytesMax from so many on, records are refused as {@link
- *     AppendRefused.Reason#BUSY}; the turn under way may still pass it by what it collects
+ * @param uncommittedBytesMax from this many, records are rejected as {@link
+ *     AppendRefused.Reason#BUSY}; the batches of the current turn may still exceed it
  */
 public record LocalLogSettings(SyncPolicy sync, long congestedBytes, long uncommittedBytesMax) {
 
-    /** 8 MiB before publishers are to pause, 64 MiB before records are refused. */
+    /** Publishers pause at 8 MiB, and records are rejected at 64 MiB. */
     public static LocalLogSettings of(SyncPolicy sync) {
         return new LocalLogSettings(sync, 8L << 20, 64L << 20);
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** The shard logs of the shards on one loop, which are told in one task what was committed. */
+/** The shard logs on one loop. One task notifies them all of a commit. */
 final class LoopShardLogs<R> {
 
     private record Commit<R>(ShardLog<R> shardLog, ShardLog.Progress upTo) {}
@@ -27,8 +27,8 @@ final class LoopShardLogs<R> {
     }
 
     /**
-     * The task that tells the machines, once it is durable, that what is written by now is
-     * committed; null if all that was asked for before. On the committer.
+     * Returns the task that reports everything written so far as committed, to be run after the
+     * sync; or null if nothing new was written. On the committer.
      */
     @Nullable Runnable deliveryOfWritten() {
         List<Commit<R>> commits = new ArrayList<>(shardLogs.size());
@@ -49,7 +49,7 @@ final class LoopShardLogs<R> {
             try {
                 shardLog.write();
             } catch (RuntimeException e) {
-                return; // all are told
+                return; // the log has notified all shards
             }
         }
     }

@@ -5,11 +5,11 @@ import io.carillon.cluster.ShardId;
 import io.carillon.loop.Loop;
 
 /**
- * Makes the records of each shard durable, in order, and tells when they are.
+ * Makes the records of each shard durable in order, and reports when they are.
  *
- * <p>A record is complete when it is appended: times, random numbers and identifiers are decided by
- * the leader and stand in it, so that {@link ShardMachine#apply} is a plain write to the store.
- * What must not be seen before the record is durable waits for {@link ShardMachine#committed}.
+ * <p>A record is deterministic: the leader decides all times, random numbers and identifiers and
+ * puts them into it, so that {@link ShardMachine#apply} only writes to the store. Effects that must
+ * not be visible before the record is durable wait for {@link ShardMachine#committed}.
  *
  * <p>Every call about a shard, and every callback, is on that shard's loop.
  *
@@ -24,17 +24,17 @@ public interface ReplicatedLog<R> {
     void open(ShardId shard, Loop loop, ShardMachine<R> machine);
 
     /**
-     * Appends a record. On return it is accepted, not durable. Records of one shard are applied and
-     * committed in the order of their appending.
+     * Appends a record, which is accepted but not yet durable on return. The records of a shard are
+     * applied and committed in the order in which they were appended.
      *
      * @param fence the epoch that {@link ShardMachine#lead} gave to the caller
-     * @throws AppendRefused if it is not accepted; nothing was changed then
+     * @throws AppendRefused if it is not accepted; nothing has been changed then
      */
     void append(ShardId shard, Epoch fence, R record) throws AppendRefused;
 
     /**
-     * Makes what was applied so far readable from the store, before the turn ends and does so
-     * anyway. Costs a write; on the shard's loop.
+     * Makes the records that were applied so far readable from the store now, instead of at the end
+     * of the turn. It costs a write. On the shard's loop.
      *
      * @throws io.carillon.storage.StorageException if the store has failed
      */
@@ -65,15 +65,14 @@ public interface ReplicatedLog<R> {
     default void expectBatch(long number) {}
 
     /**
-     * True while so much waits to become durable that whoever feeds the log should pause. Refusals
-     * with {@link AppendRefused.Reason#BUSY} come much later. Any thread; never blocks.
+     * True while so much is uncommitted that the log's producers should pause. Rejections with
+     * {@link AppendRefused.Reason#BUSY} begin at a much higher limit. Any thread; never blocks.
      */
     boolean congested();
 
     /**
-     * True while so much waits that no command should begin which appends: well before refusals
-     * with {@link AppendRefused.Reason#BUSY}, which would break it off half-way. Any thread; never
-     * blocks.
+     * True while so much is uncommitted that no command should start appending. That is well before
+     * {@link AppendRefused.Reason#BUSY} would abort one halfway. Any thread; never blocks.
      */
     boolean full();
 

@@ -7,9 +7,7 @@ import io.carillon.storage.Store;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One shard's part of a {@link LocalLog}: its open batch and how far it is written. On its loop.
- */
+/** One shard's part of a {@link LocalLog}: its open batch and its progress. On the shard's loop. */
 final class ShardLog<R> {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.replication");
 
@@ -36,7 +34,7 @@ final class ShardLog<R> {
     private boolean leading = true;
     private Progress committed = Progress.NONE;
 
-    /** Of whoever commits, one at a time. */
+    /** The records that have been offered for a commit. Only the current committer accesses it. */
     private long offeredRecords;
 
     /** Written by the loop, read by the committer. */
@@ -82,7 +80,7 @@ final class ShardLog<R> {
     /**
      * Writes the open batch to the store.
      *
-     * @throws io.carillon.storage.StorageException if the store has failed; all shards are told
+     * @throws io.carillon.storage.StorageException if the store has failed; all shards are notified
      */
     void write() {
         if (openRecords > 0) {
@@ -107,7 +105,10 @@ final class ShardLog<R> {
         log.wrote(bytes);
     }
 
-    /** Whether that is more than what was offered before. On the committer. */
+    /**
+     * Returns true if that progress includes records that were not offered before. On the
+     * committer.
+     */
     boolean offerToCommit(Progress upTo) {
         if (upTo.records() == offeredRecords) {
             return false;
@@ -116,7 +117,7 @@ final class ShardLog<R> {
         return true;
     }
 
-    /** All up to there is durable, as far as the policy promises. */
+    /** Reports that the records up to there are as durable as the sync policy promises. */
     void commit(Progress upTo) {
         long records = upTo.records() - committed.records();
         long bytes = upTo.bytes() - committed.bytes();
@@ -158,12 +159,12 @@ final class ShardLog<R> {
         try {
             write();
         } catch (RuntimeException e) {
-            // The log has told all shards.
+            // The log has notified all shards.
             LOG.debug("{} could not be written", shard, e);
         }
     }
 
-    /** The batch may hold half of the record: nothing of the turn is written any more. */
+    /** Stops the shard and discards the turn's batch, which may contain half of the record. */
     private AppendRefused broken(R record, Throwable cause) {
         String reason = shard + " has stopped: a record could not be applied: " + cause;
         LOG.error("{}; discarding the current batch. Record: {}", reason, record, cause);

@@ -15,50 +15,50 @@ public interface ShardMachine<R> {
     void lead(Epoch epoch);
 
     /**
-     * This node no longer leads the shard, or can no longer make records durable: whatever was
-     * appended and not committed may or may not come to be.
+     * This node no longer leads the shard, or can no longer commit. Records that were appended but
+     * not committed may or may not survive.
      *
-     * @param reason one sentence for the log and for people
+     * @param reason one sentence for the log and for operators
      */
     void follow(String reason);
 
     /**
-     * No records are taken for a while, since another node is about to lead, or the voters are
-     * about to change. What was appended so far, until this returns, is committed as usual. {@link
-     * #follow} comes next, or {@link #resume}.
+     * The log accepts no records for a while, because the leader or the voters are about to change.
+     * Records that are appended before this returns are committed as usual. {@link #follow} or
+     * {@link #resume} comes next.
      *
-     * @param reason one sentence for people
+     * @param reason one sentence for operators
      */
     default void pause(String reason) {}
 
-    /** Records are taken again: nothing has come of what {@link #pause} was for. */
+    /**
+     * The log accepts records again, because the change that caused {@link #pause} did not happen.
+     */
     default void resume() {}
 
     /**
-     * Nothing of the shard can be made durable any more, and no other node leads it: it stays here,
-     * refuses what must be stored, and goes on with the rest.
+     * The shard can no longer commit, and no other node can lead it. It stays on this node, rejects
+     * whatever must be stored, and serves the rest.
      *
-     * @param reason one sentence for the log and for people
+     * @param reason one sentence for the log and for operators
      */
     default void fail(String reason) {
         follow(reason);
     }
 
     /**
-     * Writes what the record changes to the batch, and does nothing else. A record is applied once,
-     * as it is appended; on a cluster the other replicas get what was written, not the record.
+     * Writes the record's changes to the batch, without other effects. A record is applied once,
+     * when it is appended. In a cluster the other replicas get those changes, not the record.
      */
     void apply(R record, Batch batch);
 
-    /**
-     * The oldest {@code count} records that this node appended and that were not committed yet, now
-     * are.
-     */
+    /** The oldest {@code count} uncommitted records that this node appended are now committed. */
     void committed(int count);
 
     /**
-     * Where the shard's state is in the store: all that {@link #apply} ever writes, and nothing
-     * else. A replica that missed too much is filled with these ranges; standalone nobody asks.
+     * The key ranges of the shard's state: everything that {@link #apply} ever writes, and nothing
+     * else. They make up the snapshot for a replica that lags too far. A standalone node does not
+     * call it.
      */
     default List<KeyRange> ranges() {
         return List.of();

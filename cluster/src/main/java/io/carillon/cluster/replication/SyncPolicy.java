@@ -3,12 +3,12 @@ package io.carillon.cluster.replication;
 /** The policy for syncing a node's log, which defines what "committed" promises. */
 public sealed interface SyncPolicy {
 
-    /** Committed is on the disk: it outlives a power failure. */
+    /** A commit is synced to the disk, so it survives a power failure. */
     record Always() implements SyncPolicy {}
 
     /**
-     * Committed is with the operating system: it outlives the process; a power failure loses the
-     * last interval.
+     * A commit is written to the operating system, so it survives a crash of the process. A power
+     * failure loses the last interval.
      *
      * @param millis from one sync to the next, at least 1
      */
@@ -22,8 +22,8 @@ public sealed interface SyncPolicy {
     }
 
     /**
-     * Committed is with the operating system, which writes it to the disk when it sees fit: it
-     * outlives the process; a power failure may lose half a minute.
+     * A commit is written to the operating system, which decides when to sync it. It survives a
+     * crash of the process, but a power failure may lose half a minute.
      */
     record LeftToSystem() implements SyncPolicy {}
 }

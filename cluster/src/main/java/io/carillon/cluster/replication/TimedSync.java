@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes durable what was written to a store, and measures the disk at it. The first error is the
- * end: it is told once, and nothing is tried again, since the system may have dropped what it could
- * not write. Any thread, but one sync at a time.
+ * Syncs a store, and measures how long that takes. The first error is final: it is reported once
+ * and never retried, because the kernel may have dropped the pages that it could not write. Any
+ * thread, but one sync at a time.
  */
 @AnyThread
 public final class TimedSync {
@@ -31,36 +31,36 @@ public final class TimedSync {
     private final Durations syncs = new Durations();
 
     /**
-     * One for the store.
-     *
-     * @param failed told the reason, once, on whatever thread meets the error
+     * @param failed gets the reason once, on the thread that meets the error
      */
     public TimedSync(Store store, Consumer<String> failed) {
         this.store = store;
         this.failed = failed;
     }
 
-    /** Why nothing can be written any more; null if it can. */
+    /** Why the store can no longer be written, or null. */
     public @Nullable String failure() {
         return failure.get();
     }
 
-    /** How long the disk was waited for, each time. */
+    /** The durations of the syncs. */
     public Durations syncs() {
         return syncs;
     }
 
-    /** Whether the disk was quick the last time: then a loop may wait for it. */
+    /** Whether the last sync was fast enough for a loop to wait for the next. */
     public boolean isQuick() {
         return lastNanos < QUICK_NANOS;
     }
 
-    /** Something was written that is not synced. */
+    /** Notes a write that has not been synced. */
     public void wrote() {
         unsynced = true;
     }
 
-    /** Syncs what was written before; false if the store has failed, now or before. Blocks. */
+    /**
+     * Syncs all earlier writes, and blocks. Returns false if the store has failed, now or before.
+     */
     public boolean sync() {
         if (failure.get() != null) {
             return false;
@@ -83,7 +83,7 @@ public final class TimedSync {
         return true;
     }
 
-    /** Syncs on the loop after each such time in which something was written, until it is over. */
+    /** Syncs on the loop after each interval that had a write, until {@code over} is true. */
     public void every(long millis, Loop loop, BooleanSupplier over) {
         loop.schedule(
                 millis,
@@ -98,9 +98,10 @@ public final class TimedSync {
                 });
     }
 
-    /** The store can't write any more. */
+    /** Records that the store can no longer write. */
     public void fail(RuntimeException cause) {
-        // The store knows: what is seen here first may be a write after the sync that failed.
+        // Ask the store for the first cause, because this may be a write that followed a failed
+        // sync.
         String first = store.failure();
         String reason = "the store has failed: " + (first == null ? cause.getMessage() : first);
         if (failure.compareAndSet(null, reason)) {

@@ -1,6 +1,6 @@
 /**
- * The log of a shard: records go in under an epoch and come back committed, in order. Standalone it
- * is a group commit on this node's store.
+ * The log of a shard: records are appended under an epoch, and reported as committed in order. On a
+ * standalone node it is a group commit on the local store.
  */
 @NullMarked
 package io.carillon.cluster.replication;

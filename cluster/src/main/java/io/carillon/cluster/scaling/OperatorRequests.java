@@ -7,19 +7,19 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
- * Finds out what the operator asks of the cluster at this node. Called on the cluster loop, must
- * not block; answers once or never, on any thread.
+ * Reads the operator's scaling requests at this node. Called on the cluster loop, and must not
+ * block. A callback runs once or never, on any thread.
  */
 @FunctionalInterface
 public interface OperatorRequests {
-    /** Nobody asks for anything. */
+    /** Never reports a request. */
     OperatorRequests NONE = _ -> {};
 
     void ask(Consumer<ScalingRequest> answer);
 
     /**
-     * These nodes are there, though they are said to be gone for good: they would be given up as
-     * soon as they are away for a moment. Must not block.
+     * Withdraws the declaration that these nodes are permanently lost, because they are reachable.
+     * Otherwise their next brief outage would remove them. Must not block.
      */
     default void takeBack(Set<NodeId> gone) {}
 

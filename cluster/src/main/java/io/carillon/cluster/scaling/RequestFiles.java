@@ -14,10 +14,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * An operator's requests to the cluster, as files in the data directory of a node: {@code leave},
- * whose content doesn't matter, makes that node give up its replicas; {@code gone} has the names of
- * nodes that will never come back, one a line, and what follows on {@code #} is for people. Blocks
- * on the disk. Any thread.
+ * An operator's scaling requests, as files in a node's data directory. If {@code leave} exists,
+ * that node is decommissioned; its content is ignored. {@code gone} lists permanently lost nodes,
+ * one per line, and {@code #} starts a comment. Blocks on the disk. Any thread.
  *
  * @param dir the data directory
  */
@@ -44,9 +43,9 @@ public record RequestFiles(Path dir) implements RequestStore {
     }
 
     /**
-     * What is asked for now.
+     * Reads the current requests.
      *
-     * @throws IOException if a file can't be read or understood, with the next step
+     * @throws IOException if a file cannot be read or parsed; the message has the next step
      */
     @Override
     public ScalingRequest read() throws IOException {
@@ -54,9 +53,9 @@ public record RequestFiles(Path dir) implements RequestStore {
     }
 
     /**
-     * Asks this node to give up its replicas, or takes that back.
+     * Requests or cancels the decommissioning of this node.
      *
-     * @throws IOException if the file can't be written
+     * @throws IOException if the file cannot be written
      */
     @Override
     public void leave(boolean isAsked) throws IOException {
@@ -68,9 +67,9 @@ public record RequestFiles(Path dir) implements RequestStore {
     }
 
     /**
-     * Takes back that the nodes are gone; other lines stay as they are.
+     * Removes the nodes from the list of lost ones, and keeps all other lines.
      *
-     * @throws IOException if the file can't be read or written
+     * @throws IOException if the file cannot be read or written
      */
     @Override
     public void removeGone(Set<NodeId> nodes) throws IOException {
@@ -88,9 +87,9 @@ public record RequestFiles(Path dir) implements RequestStore {
     }
 
     /**
-     * Asks for the nodes to be taken for gone, beside those that are.
+     * Adds the nodes to the list of lost ones.
      *
-     * @throws IOException if the file can't be read, understood or written
+     * @throws IOException if the file cannot be read, parsed or written
      */
     @Override
     public void addGone(Set<NodeId> nodes) throws IOException {
@@ -100,9 +99,9 @@ public record RequestFiles(Path dir) implements RequestStore {
     }
 
     /**
-     * Nothing is asked for any more.
+     * Cancels all requests.
      *
-     * @throws IOException if a file can't be deleted
+     * @throws IOException if a file cannot be deleted
      */
     public void clear() throws IOException {
         Files.deleteIfExists(leaveFile());

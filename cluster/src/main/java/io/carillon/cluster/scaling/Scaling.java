@@ -43,8 +43,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets the cluster follow the nodes that it has: shards get other voters as nodes come, leave or
- * are gone for good, and whoever is not to come back is counted no longer. On the cluster loop.
+ * Adapts the cluster to its nodes. It reassigns replicas as nodes join, are decommissioned or are
+ * permanently lost, and removes departed nodes from the quorum. On the cluster loop.
  */
 public final class Scaling {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
@@ -55,7 +55,7 @@ public final class Scaling {
     private static final int MOVES_MIN = 4;
     private static final int MOVES_MAX = 16;
 
-    /** Not limited by the plan: each node's log limits what it sends. */
+    /** Unlimited here, because each node's log limits its own snapshot transfers. */
     private static final long FILL_BYTES_PER_SECOND = Long.MAX_VALUE;
 
     /** The node's knowledge of the cluster, and its operator's requests. */
@@ -85,7 +85,7 @@ public final class Scaling {
     private Set<NodeId> replacing = Set.of();
     private Set<NodeId> mistaken = Set.of();
 
-    /** Those that are known and have not departed, for any thread. */
+    /** The known nodes that have not departed. Any thread reads it. */
     private volatile Set<NodeId> expected = Set.of();
 
     private boolean stopped;
@@ -156,19 +156,19 @@ public final class Scaling {
                         });
     }
 
-    /** Begins nothing more: this node is about to stop. */
+    /** Starts no further work, because this node is about to stop. */
     public void stop() {
         stopped = true;
         rounds.stop();
     }
 
-    /** Whether this node is to lead nothing for a while; it keeps its replicas. */
+    /** Sets whether this node is drained. A drained node leads no shard, but keeps its replicas. */
     public void drained(boolean isNow) {
         drained = isNow;
         announce();
     }
 
-    /** Another node says what is asked for there. */
+    /** Handles a node's notice of its requests and roster. */
     private void hear(NodeId from, ScalingNotice notice) {
         keeper.merge(notice.roster());
         if (!keeper.expected().contains(self())) {
@@ -193,21 +193,22 @@ public final class Scaling {
                 gone.isEmpty() ? "none" : gone);
     }
 
-    /** The nodes that the cluster counts, in reach or not. Any thread. */
+    /** The nodes that belong to the cluster, reachable or not. Any thread. */
     public Set<NodeId> counted() {
         Set<NodeId> counted = present();
         counted.addAll(expected);
         return counted;
     }
 
-    /** How many replicas each shard is to have, with the nodes that stay. */
+    /** How many replicas each shard should have, given the nodes that stay. */
     public int wantedReplicas() {
         return ShardMap.voterCount(Math.max(1, staying(counted())), replicas());
     }
 
     /**
-     * The most that any node which is there is configured with: one that differs takes no copy
-     * away. While nodes of the first release are there, which don't tell, no shard loses any.
+     * The highest replication factor that any member is configured with, so that a node with a
+     * lower one removes no replica. Nodes of the first release do not report theirs, so no shard
+     * shrinks while one of them is a member.
      */
     private int replicas() {
         CommonSettings settings = around.members().settings();
@@ -223,7 +224,7 @@ public final class Scaling {
         return around.members().present().stream().map(Peer::featureLevel).distinct().count() > 1;
     }
 
-    /** True if this node is asked to give up its replicas. */
+    /** True if this node is being decommissioned. */
     public boolean isRetiring() {
         return own.leaves();
     }
@@ -245,26 +246,24 @@ public final class Scaling {
     }
 
     /**
-     * Why this node is not ready, for people; null if it is.
+     * Why this node is not ready, or null if it is.
      *
-     * @param before whether it was ready before: that it is behind doesn't change that
+     * @param before whether it has been ready before, in which case lagging does not make it
+     *     unready
      */
     public @Nullable String unready(boolean before) {
         String behind = before ? null : describeLag();
         return behind == null ? left() : behind;
     }
 
-    /** That this node has left and may be stopped for good, for people; null if not. */
+    /** A message that this node is decommissioned and may be stopped permanently, or null. */
     private @Nullable String left() {
         return hasLeft()
                 ? "this node has left the cluster: it holds no replicas, and may be stopped for good"
                 : null;
     }
 
-    /**
-     * What this node has yet to get before another may be stopped for a while, for people; null if
-     * nothing.
-     */
+    /** What this node has to catch up on before another node may be stopped; null if nothing. */
     private @Nullable String describeLag() {
         Voter self = around.self().voter();
         for (Ownership shard : around.leaders().all()) {
@@ -301,7 +300,9 @@ public final class Scaling {
         askLeaders();
     }
 
-    /** A node that was away learns which of its replicas nobody needs any more. */
+    /**
+     * Asks the leaders for their generations, so that a returning node drops its obsolete replicas.
+     */
     private void askLeaders() {
         for (Ownership shard : around.leaders().all()) {
             NodeId leader = shard.leader();
@@ -311,7 +312,7 @@ public final class Scaling {
         }
     }
 
-    /** Finds out what is asked for at this node; soon. */
+    /** Reads the operator's requests at this node, asynchronously. */
     public void inquire() {
         around.requests().ask(asked -> loop.execute(() -> ask(asked)));
     }
@@ -412,7 +413,7 @@ public final class Scaling {
         }
     }
 
-    /** Nobody, while this node may be on the wrong side of a partition. */
+    /** Empty without a quorum, because this node may be on the minority side of a partition. */
     private Set<NodeState> homes() {
         if (!around.members().hasMajority()) {
             return Set.of();

@@ -14,21 +14,21 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's part in the founding of its cluster.
+ * One node's role in bootstrapping its cluster.
  *
- * <p>Three rules, and agreement follows. A node keeps one bootstrap record, on disk, and takes no
- * other. A bootstrap record is in force once <em>all</em> of its founders have it. Who draws one
- * draws it from the rules and the names alone. So two bootstrap records in force would need a
- * founder with two, unless they had no founder in common: which names in the {@link BootstrapRules}
- * exclude, and otherwise the number of nodes that were started.
+ * <p>Three rules ensure agreement. A node stores one bootstrap record on disk, and accepts no
+ * other. A record takes effect once <em>all</em> of its founders (the initial members) have stored
+ * it. A record is computed only from the rules and the founders. So two effective records would
+ * have to share no founder. Named founders in the {@link BootstrapRules} rule that out, and so does
+ * starting fewer than twice as many nodes as the cluster's size.
  *
- * <p>The price is that all founders have to be there, once. Nobody waits for anybody afterwards.
+ * <p>The price is that all founders must be present once. Afterwards no node waits for another.
  *
- * <p>One node may come with data, from when it ran alone: the cluster begins with that. It takes no
- * bootstrap record that would hide it.
+ * <p>One node may bring standalone data, with which the cluster then begins. That node accepts no
+ * record that would leave its data out.
  *
- * <p>Nodes tell each other their {@link BootstrapStatus}, and nothing else: each tells all it sees,
- * every second or so and when told to. Decides only; one thread.
+ * <p>Nodes exchange only their {@link BootstrapStatus}, about once a second and when it changes.
+ * This class only decides; it is not thread-safe.
  */
 public final class Bootstrap {
     private static final String LOST =
@@ -42,29 +42,29 @@ public final class Bootstrap {
     private final NodePlacement self;
     private final BootstrapStore store;
 
-    /** By name: who is to be seen, this node among them. */
+    /** The current members by name, including this node. */
     private final Map<NodeId, NodePlacement> visible = new TreeMap<>();
 
-    /** Of those, who said that it has no bootstrap record; bounded by them. */
+    /** The members that have reported having no bootstrap record. */
     private final Set<Voter> blank = new HashSet<>();
 
-    /** Of those, and this node, who has data from when it ran alone. */
+    /** The members that have standalone data, possibly including this node. */
     private final Set<Voter> withData = new TreeSet<>();
 
-    /** The founders known to have this node's bootstrap record. */
+    /** The founders that are known to have stored this node's bootstrap record. */
     private final Set<Voter> holders = new HashSet<>();
 
-    /** What other nodes have that keeps this one waiting; bounded by who is to be seen. */
+    /** For each member whose record blocks this node, the explanation. */
     private final Map<NodeId, String> complaints = new HashMap<>();
 
     private BootstrapStatus status;
     private @Nullable String refusal;
 
     /**
-     * A node's part, with what it has on disk.
+     * Resumes from the node's stored state.
      *
-     * @param hasData whether the node ran alone and stored something that no cluster has yet
-     * @throws io.carillon.storage.StorageException if that can't be read
+     * @param hasData whether the node has standalone data that belongs to no cluster yet
+     * @throws io.carillon.storage.StorageException if that state cannot be read
      */
     public Bootstrap(
             BootstrapRules rules, NodePlacement self, BootstrapStore store, boolean hasData) {
@@ -92,7 +92,7 @@ public final class Bootstrap {
         }
     }
 
-    /** What this node says of itself: to be told to all it sees. */
+    /** This node's status, to be sent to all members. */
     public BootstrapStatus status() {
         return status;
     }
@@ -117,14 +117,14 @@ public final class Bootstrap {
         return refusal == null && !status.founded();
     }
 
-    /** What is wrong with others, for people; none if all is well. */
+    /** Messages about members with conflicting records; empty if there are none. */
     public List<String> complaints() {
         return List.copyOf(complaints.values());
     }
 
     /**
-     * These nodes are members now; this one always is. True if this node's standing changed: it is
-     * to be told at once.
+     * Sets the current members; this node always is one. Returns true if this node's status has
+     * changed, and should be sent at once.
      */
     public boolean see(Collection<NodePlacement> members) {
         visible.clear();
@@ -137,8 +137,8 @@ public final class Bootstrap {
     }
 
     /**
-     * Another node told its standing. True if this node's own is to be told at once: it changed, or
-     * the other one is behind.
+     * Handles another node's status. Returns true if this node's status should be sent at once,
+     * because it has changed or the other node is behind.
      */
     public boolean hear(BootstrapStatus other) {
         BootstrapRecord theirs = other.bootstrapRecord();
@@ -170,8 +170,8 @@ public final class Bootstrap {
     }
 
     /**
-     * Draws the bootstrap record once all that are to be seen have said that they have none, and
-     * enough are; the first of the founders does. Nobody does while data would be left out.
+     * Creates the bootstrap record if this node is the first founder, enough members are present,
+     * and all have reported having no record. It does not if standalone data would be left out.
      */
     private boolean draw() {
         if (status.bootstrapRecord() != null || refusal != null) {
@@ -183,7 +183,7 @@ public final class Bootstrap {
                             + withData.stream().map(Voter::node).toList()
                             + ". Start all but one of them with an empty node.dataDir"
                             + TO_KEEP_IT;
-            return true; // the others are to hear why
+            return true; // so that the other nodes learn the reason
         }
         if (blank.size() < visible.size() - 1) {
             return false;
@@ -201,7 +201,7 @@ public final class Bootstrap {
         return drawn && hold(BootstrapRecord.draw(rules, founders, first), self.voter());
     }
 
-    /** Whether this node's data would be in no shard of that bootstrap record's cluster. */
+    /** Whether the cluster of that record would leave out this node's standalone data. */
     private boolean hides(BootstrapRecord bootstrapRecord) {
         return withData.contains(self.voter()) && !bootstrapRecord.beginsWith(self.voter());
     }
@@ -213,7 +213,7 @@ public final class Bootstrap {
                 + TO_KEEP_IT;
     }
 
-    /** Another node's bootstrap record comes to this one, which has none. */
+    /** Handles another node's bootstrap record while this node has none. */
     private boolean take(BootstrapRecord theirs, BootstrapStatus other) {
         String mismatch = rules.mismatch(theirs);
         if (other.founded()) {
@@ -246,7 +246,7 @@ public final class Bootstrap {
         return hold(theirs, other.from());
     }
 
-    /** Another node has another bootstrap record than this one. */
+    /** Handles a bootstrap record that differs from this node's. */
     private boolean differ(BootstrapRecord mine, BootstrapRecord theirs, BootstrapStatus other) {
         if (status.founded() && other.founded()) {
             complain(
@@ -256,7 +256,7 @@ public final class Bootstrap {
             return true;
         }
         if (status.founded()) {
-            return false; // it gives its own up when it hears of this one
+            return false; // the other node drops its record when it learns of this one
         }
         if (!other.founded()) {
             if (mine.isFounder(other.from())) {
@@ -267,7 +267,7 @@ public final class Bootstrap {
             }
             return false;
         }
-        // A founder of both has theirs, so this node's own can never be in force.
+        // A founder of both has stored theirs, so this node's record can never take effect.
         if (mine.sharesFounderWith(theirs) && !theirs.isFounder(self.voter())) {
             refusal = hides(theirs) ? hasItsOwn(theirs) : rules.mismatch(theirs);
             return refusal == null && keep(theirs, true);
@@ -279,7 +279,7 @@ public final class Bootstrap {
         return true;
     }
 
-    /** Keeps a bootstrap record that this node founds. */
+    /** Stores a bootstrap record of which this node is a founder. */
     private boolean hold(BootstrapRecord bootstrapRecord, Voter from) {
         keep(bootstrapRecord, false);
         holders.add(self.voter());
@@ -319,14 +319,14 @@ public final class Bootstrap {
         }
     }
 
-    /** Who is to be seen and has not said that it has no bootstrap record. */
+    /** The other members that have not reported having no bootstrap record. */
     private List<NodePlacement> silent() {
         return visible.values().stream()
                 .filter(placement -> !placement.equals(self) && !blank.contains(placement.voter()))
                 .toList();
     }
 
-    /** What others have in the way comes first. */
+    /** Conflicts with other nodes take priority over any other reason. */
     private String reason(String otherwise) {
         return complaints.isEmpty() ? otherwise : String.join("; ", complaints.values());
     }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link BootstrapStatus} as bytes, with a version in front, on disk and between nodes. */
+/** The versioned encoding of a {@link BootstrapStatus}, on disk and between nodes. */
 public final class BootstrapCodec {
     private static final byte VERSION = 1;
 
@@ -32,10 +32,10 @@ public final class BootstrapCodec {
             out.writeBoolean(bootstrapRecord != null);
             out.write(bootstrapRecord == null ? new byte[0] : encode(bootstrapRecord));
             if (status.hasData()) {
-                out.writeBoolean(true); // releases that don't know of it stop reading before
+                out.writeBoolean(true); // older releases stop reading before this field
             }
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // not in memory
+            throw new UncheckedIOException(e); // a byte array stream does not fail
         }
         return bytes.toByteArray();
     }
@@ -45,15 +45,15 @@ public final class BootstrapCodec {
         try {
             write(bootstrapRecord, new DataOutputStream(bytes));
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // not in memory
+            throw new UncheckedIOException(e); // a byte array stream does not fail
         }
         return bytes.toByteArray();
     }
 
     /**
-     * Reads what {@link #encode(BootstrapStatus)} made.
+     * Decodes the result of {@link #encode(BootstrapStatus)}.
      *
-     * @throws IllegalArgumentException if it is damaged or of a version that this release lacks
+     * @throws IllegalArgumentException if it is corrupt, or has an unknown version
      */
     public static BootstrapStatus decode(byte[] bytes) {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
@@ -76,7 +76,7 @@ public final class BootstrapCodec {
         }
     }
 
-    /** Voters are written as numbers of founders. */
+    /** Voters are written as indexes into the list of founders. */
     private static void write(BootstrapRecord bootstrapRecord, DataOutputStream out)
             throws IOException {
         out.writeUTF(bootstrapRecord.cluster());

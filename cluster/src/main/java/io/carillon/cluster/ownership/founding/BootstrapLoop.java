@@ -46,9 +46,9 @@ public final class BootstrapLoop {
     }
 
     /**
-     * Begins. The result completes on the loop: with the bootstrap record in force, or, if this
-     * node can't be of this cluster, with an {@link IllegalStateException} whose message says what
-     * to do.
+     * Starts bootstrapping. The result completes on the loop with the effective bootstrap record.
+     * If this node cannot join the cluster, it fails with an {@link IllegalStateException} whose
+     * message says what to do.
      */
     public CompletableFuture<BootstrapRecord> start() {
         loop.assertInside();
@@ -56,13 +56,13 @@ public final class BootstrapLoop {
         return founded;
     }
 
-    /** These are the members of the cluster now. */
+    /** Sets the current members. */
     public void members(Collection<NodePlacement> members) {
         loop.assertInside();
         tellIf(bootstrap.see(members));
     }
 
-    /** A member can be reached from now on: it is told at once. */
+    /** A member has become reachable, so it gets this node's status at once. */
     public void reached(NodeId node) {
         loop.assertInside();
         peer.accept(node, bootstrap.status());

@@ -10,16 +10,16 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * The founding act of a cluster: who founds it, and the voters of all shards in generation 1. It is
- * in force once every founder has it on disk. The founders' disks are part of it, so no two
- * clusters have equal ones.
+ * Defines a new cluster: its founders (the initial members), and the voters of all shards in
+ * generation 1. It takes effect once every founder has it on disk. It contains the founders' disk
+ * IDs, so no two clusters have equal records.
  *
- * @param founders in the order of their names
+ * @param founders sorted by name
  */
 public record BootstrapRecord(
         String cluster, int replicas, List<NodePlacement> founders, ShardMap map) {
 
-    /** The generation whose voters a bootstrap record says. */
+    /** The generation whose voters a bootstrap record defines. */
     public static final long GENERATION = 1;
 
     public BootstrapRecord {
@@ -27,9 +27,10 @@ public record BootstrapRecord(
     }
 
     /**
-     * Who of these nodes founds the cluster, by name, in whatever order they come; maybe too few.
+     * Selects the founders among these nodes by name, regardless of their order. There may be too
+     * few.
      *
-     * @param withData who comes before all others
+     * @param withData nodes with standalone data, which are selected first
      */
     static List<NodePlacement> founders(
             BootstrapRules rules, Collection<NodePlacement> nodes, Collection<Voter> withData) {
@@ -45,11 +46,11 @@ public record BootstrapRecord(
     }
 
     /**
-     * The bootstrap record that the rules and these founders make.
+     * Computes the bootstrap record from the rules and the founders.
      *
-     * @param withData of them, the one that stored something when it ran alone, if there is one: it
-     *     is the only voter of all shards, so that nobody else can lead any without its data. The
-     *     others are filled by it, as new nodes are
+     * @param withData the founder with standalone data, if there is one. It becomes the only voter
+     *     of all shards, so that no node can lead one without that data. The other replicas are
+     *     then built from it, as for new nodes
      */
     static BootstrapRecord draw(
             BootstrapRules rules, List<NodePlacement> founders, List<NodePlacement> withData) {
@@ -58,22 +59,21 @@ public record BootstrapRecord(
         return new BootstrapRecord(rules.cluster(), rules.replicas(), founders, map);
     }
 
-    /** Whether all shards begin with what that node has. */
+    /** Whether that node is the only initial voter of every shard. */
     public boolean beginsWith(Voter voter) {
         return map.voters().stream().allMatch(List.of(voter)::equals);
     }
 
     /**
-     * The cluster's identity: nodes with different ones have nothing to do with each other,
-     * whatever their clusters are called.
+     * The cluster's identity. Nodes with different IDs belong to different clusters, even under the
+     * same name.
      */
     public UUID id() {
         return UUID.nameUUIDFromBytes(BootstrapCodec.encode(this));
     }
 
     /**
-     * What all nodes of the cluster know, and no client: its founders' disks have numbers that were
-     * drawn when they were made.
+     * A secret that all nodes of the cluster know, but no client: the founders' random disk IDs.
      */
     public String secret() {
         return founders.stream()

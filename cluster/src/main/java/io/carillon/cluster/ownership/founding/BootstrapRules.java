@@ -6,14 +6,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's configuration for founding; the same on all nodes.
+ * A node's bootstrap configuration, which must be the same on all nodes.
  *
  * @param cluster the name
- * @param size how many nodes found the cluster: all of them have to be there once
- * @param shards for ever
- * @param replicas voters of each shard, where there are as many nodes
- * @param founders the names of the founders, as many as {@code size}; or empty for whoever comes
- *     first. Only with names can two halves of twice as many nodes not found two clusters
+ * @param size the number of founders, all of which must be present once
+ * @param shards the number of shards, which can never change
+ * @param replicas the replication factor, if there are that many nodes
+ * @param founders the names of the founders, as many as {@code size}; or empty for the first nodes
+ *     to arrive. Without names, twice as many nodes could bootstrap two clusters during a partition
  */
 public record BootstrapRules(
         String cluster, int size, int shards, int replicas, Set<NodeId> founders) {
@@ -45,7 +45,7 @@ public record BootstrapRules(
         return founders.isEmpty() || founders.contains(node);
     }
 
-    /** Why a node with these rules can't be of the bootstrap record's cluster; null if it can. */
+    /** Why a node with these rules cannot join that record's cluster; null if it can. */
     @Nullable String mismatch(BootstrapRecord bootstrapRecord) {
         if (!bootstrapRecord.cluster().equals(cluster)) {
             return "the cluster's name is %s, this node is configured for %s: set cluster.name"
@@ -58,7 +58,7 @@ public record BootstrapRules(
         return null;
     }
 
-    /** Whether the bootstrap record could have been drawn by these rules. */
+    /** Whether these rules could have produced the record. */
     boolean areThoseOf(BootstrapRecord bootstrapRecord) {
         return mismatch(bootstrapRecord) == null
                 && bootstrapRecord.founders().size() == size

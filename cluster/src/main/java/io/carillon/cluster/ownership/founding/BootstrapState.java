@@ -1,22 +1,22 @@
 package io.carillon.cluster.ownership.founding;
 
-/** A node's progress in founding its cluster. */
+/** A node's progress in bootstrapping its cluster. */
 public sealed interface BootstrapState {
 
     /**
-     * Not founded yet, as far as this node knows.
+     * The cluster is not bootstrapped yet, as far as this node knows.
      *
-     * @param reason what it waits for, for people
+     * @param reason what it waits for, for the log
      */
     record Waiting(String reason) implements BootstrapState {}
 
-    /** The bootstrap record is in force; for ever. */
+    /** The bootstrap record is in effect, permanently. */
     record Founded(BootstrapRecord bootstrapRecord) implements BootstrapState {}
 
     /**
-     * This node can't be of this cluster, until a person changes something.
+     * This node cannot join the cluster until an operator intervenes.
      *
-     * @param reason with what to do
+     * @param reason the cause and the next step
      */
     record Refused(String reason) implements BootstrapState {}
 }

@@ -4,18 +4,18 @@ import io.carillon.cluster.Voter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bootstrap status that a node tells all others. Each is true for ever, but for one that says
- * there is no bootstrap record; so they may be lost, late, doubled and out of order.
+ * The bootstrap status that a node sends to all others. Each stays true permanently, unless it
+ * reports having no record. So they may be lost, delayed, duplicated and reordered.
  *
  * @param bootstrapRecord the one that the node has on disk, or null
- * @param founded whether the node knows that all founders have it
- * @param hasData without a bootstrap record: whether the node stored something when it ran alone,
- *     which is what the cluster begins with
+ * @param founded whether the node knows that all founders have stored it
+ * @param hasData if there is no record: whether the node has standalone data, with which the
+ *     cluster will begin
  */
 public record BootstrapStatus(
         Voter from, @Nullable BootstrapRecord bootstrapRecord, boolean founded, boolean hasData) {
 
-    /** That of a node with a bootstrap record, or with nothing. */
+    /** For a node that has a bootstrap record, or no standalone data. */
     public BootstrapStatus(Voter from, @Nullable BootstrapRecord bootstrapRecord, boolean founded) {
         this(from, bootstrapRecord, founded, false);
     }

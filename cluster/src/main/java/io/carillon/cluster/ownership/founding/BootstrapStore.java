@@ -2,12 +2,12 @@ package io.carillon.cluster.ownership.founding;
 
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a node's bootstrap record. One thread; may block for the disk. */
+/** Stores a node's bootstrap record. Not thread-safe; may block on the disk. */
 public interface BootstrapStore {
 
-    /** What was kept last, or null. */
+    /** The stored status, or null. */
     @Nullable BootstrapStatus held();
 
-    /** Keeps it; durable on return. */
+    /** Stores the status, which is durable when this returns. */
     void hold(BootstrapStatus status);
 }

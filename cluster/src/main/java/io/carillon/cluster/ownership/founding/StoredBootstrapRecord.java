@@ -7,7 +7,7 @@ import io.carillon.storage.Store;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** The bootstrap record in the node's store: one key of a space that others may use, too. */
+/** The bootstrap record in the node's store, under one key of a shared space. */
 public final class StoredBootstrapRecord implements BootstrapStore {
     private static final byte[] KEY = "charter".getBytes(StandardCharsets.US_ASCII);
 
@@ -22,7 +22,8 @@ public final class StoredBootstrapRecord implements BootstrapStore {
     /**
      * {@inheritDoc}
      *
-     * @throws StorageException if it can't be read: a node must not found as if it had none
+     * @throws StorageException if it cannot be read, because the node must not bootstrap as if it
+     *     had none
      */
     @Override
     public @Nullable BootstrapStatus held() {
@@ -38,7 +39,7 @@ public final class StoredBootstrapRecord implements BootstrapStore {
         }
     }
 
-    /** The node is of no cluster any more, once that is written. */
+    /** Deletes the record, so that the node belongs to no cluster once the batch is written. */
     public void forget(Batch batch) {
         batch.delete(space, KEY);
     }

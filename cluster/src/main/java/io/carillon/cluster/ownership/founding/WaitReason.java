@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Sentences for people: what the founding of a cluster waits for. */
+/** Describes what the bootstrap of a cluster is waiting for. */
 final class WaitReason {
     private WaitReason() {}
 
     /**
-     * Before there is a bootstrap record.
+     * While there is no bootstrap record.
      *
-     * @param silent those of the visible that have not told their standing
-     * @param withData those that have data from when they ran alone
+     * @param silent the members that have not reported their status
+     * @param withData the members that have standalone data
      */
     static String toDraw(
             BootstrapRules rules,
@@ -44,7 +44,7 @@ final class WaitReason {
                 : "waiting for the bootstrap status of " + names(silent);
     }
 
-    /** Before the bootstrap record is in force. */
+    /** While the bootstrap record has not taken effect. */
     static String toFound(BootstrapRecord bootstrapRecord, Set<Voter> holders) {
         String missing =
                 bootstrapRecord.founders().stream()

@@ -1,7 +1,6 @@
 /**
- * How a cluster comes to be: the first voters of all shards are decided once, by nodes that start
- * in any order and may not all see each other. Everything later is decided by the shards
- * themselves.
+ * Bootstraps a cluster: decides the initial voters of all shards once, among nodes that start in
+ * any order and may not all reach each other. The shards decide all later changes themselves.
  */
 @NullMarked
 package io.carillon.cluster.ownership.founding;

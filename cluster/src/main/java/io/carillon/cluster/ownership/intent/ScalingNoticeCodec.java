@@ -11,7 +11,7 @@ import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.Set;
 
-/** A {@link ScalingNotice} as bytes, with a version in front, between nodes. */
+/** The versioned encoding of a {@link ScalingNotice} between nodes. */
 public final class ScalingNoticeCodec {
     private static final byte VERSION = 3;
 
@@ -31,7 +31,7 @@ public final class ScalingNoticeCodec {
                 out.write(notice.roster().encode());
             }
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // not in memory
+            throw new UncheckedIOException(e); // a byte array stream does not fail
         }
         return bytes.toByteArray();
     }
@@ -44,9 +44,9 @@ public final class ScalingNoticeCodec {
     }
 
     /**
-     * Reads what {@link #encode} made.
+     * Decodes the result of {@link #encode}.
      *
-     * @throws IllegalArgumentException if it is damaged or of a version that this release lacks
+     * @throws IllegalArgumentException if it is corrupt, or has an unknown version
      */
     public static ScalingNotice decode(byte[] bytes) {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));

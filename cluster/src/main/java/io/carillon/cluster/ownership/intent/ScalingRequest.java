@@ -6,14 +6,13 @@ import java.util.Set;
 /**
  * An operator's request at a node.
  *
- * @param leaves whether that node is to give up its replicas, to be stopped for good
- * @param gone nodes that will never come back with the disk that they had
+ * @param leaves whether that node is to be decommissioned
+ * @param gone nodes that will never return with their former disks
  */
 public record ScalingRequest(boolean leaves, Set<NodeId> gone) {
-    /** Nothing was asked for. */
     public static final ScalingRequest NONE = new ScalingRequest(false, Set.of());
 
-    /** Names in {@link #gone} at most: no cluster has more nodes. */
+    /** The limit for {@link #gone}, which is also the largest cluster. */
     public static final int GONE_MAX = 100;
 
     public ScalingRequest {

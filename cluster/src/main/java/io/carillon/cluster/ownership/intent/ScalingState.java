@@ -28,7 +28,7 @@ public final class ScalingState {
         this.roster = roster;
     }
 
-    /** The node says this now; true if something else is to become of nodes than before. */
+    /** Records a node's notice. Returns true if its request or its drained state has changed. */
     public boolean hear(NodeId from, ScalingNotice notice) {
         ScalingNotice before = said.put(from, notice);
         ScalingNotice known = before == null ? NOTHING : before;
@@ -52,7 +52,7 @@ public final class ScalingState {
                         : new ScalingNotice(asked, drained, left, digest, own);
     }
 
-    /** Whether the node is to lead nothing for a while, as it says. */
+    /** Whether the node reports being drained, so that it should lead no shard. */
     public boolean isDrained(NodeId node) {
         return said(node).drained();
     }
@@ -66,9 +66,9 @@ public final class ScalingState {
     }
 
     /**
-     * What is to become of a node.
+     * Whether a node stays, leaves or is gone.
      *
-     * @param present the nodes that are there
+     * @param present the reachable nodes
      */
     public NodeState.Intent of(NodeId node, Set<NodeId> present) {
         if (present.contains(node)) {
@@ -77,7 +77,7 @@ public final class ScalingState {
         return departed(present).contains(node) ? NodeState.Intent.GONE : NodeState.Intent.STAYS;
     }
 
-    /** Nodes that are not there and are not to come back. */
+    /** The unreachable nodes that are not expected to return. */
     public Set<NodeId> departed(Set<NodeId> present) {
         Set<NodeId> departed = new HashSet<>(goneAsSaid(present));
         present.stream()
@@ -96,7 +96,7 @@ public final class ScalingState {
         return lost;
     }
 
-    /** Nodes that are there, though somebody who is there too says that they are gone for good. */
+    /** Nodes that are reachable, although a reachable node reports them as permanently lost. */
     public Set<NodeId> mistaken(Set<NodeId> present) {
         Set<NodeId> mistaken = new TreeSet<>(goneAsSaid(present));
         mistaken.retainAll(present);

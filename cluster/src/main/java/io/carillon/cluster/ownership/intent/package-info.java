@@ -1,7 +1,7 @@
 /**
- * What people want to become of nodes: which leave, and which are gone for good. Everybody tells
- * everybody again and again what was asked for there; nothing of it is kept on disk but the request
- * itself. Decisions only, as in {@code ownership}.
+ * Operators' intentions for nodes: which are being decommissioned, and which are permanently lost.
+ * Each node repeatedly broadcasts the requests that were made on it. As in {@code ownership}, these
+ * classes only decide.
  */
 @NullMarked
 package io.carillon.cluster.ownership.intent;

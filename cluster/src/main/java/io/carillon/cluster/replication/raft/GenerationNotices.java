@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells other nodes of a shard's generations, and logs what they say. On the shard's loop. */
+/** Sends requests and notices about a shard's generations to other nodes. On the shard's loop. */
 final class GenerationNotices {
     private static final Logger LOG =
             LoggerFactory.getLogger("io.carillon.cluster.replication.raft");
@@ -28,7 +28,7 @@ final class GenerationNotices {
         this.askedAtMillis = shared.host().clock().millis();
     }
 
-    /** Asks who has the shard, once a heartbeat at most. */
+    /** Asks a node for the shard's current generation, at most once per heartbeat. */
     void ask(NodeId other, long generation) {
         long now = shared.host().clock().millis();
         if (now - askedAtMillis >= shared.settings().timing().heartbeatMillis()) {
@@ -37,16 +37,17 @@ final class GenerationNotices {
         }
     }
 
-    /** Says which generation has the shard. */
+    /** Notifies a node of the shard's current generation. */
     void tell(NodeId other, GroupConfiguration generation, boolean inForce) {
         send(other, generation.number(), new GenerationMessage.Notice(generation, inForce));
     }
 
     /**
-     * Says once that this node is left out of a shard that was recovered by hand. What it has may
-     * be what is missing there: only who wants a voter here takes it.
+     * Logs once that the shard was force-recovered without this node. The local replica may have
+     * data that the recovered shard lacks, so it is kept until the shard is assigned to this node
+     * again.
      *
-     * @param status what it has
+     * @param status describes the local replica
      */
     void leftOut(GroupConfiguration recovered, String status) {
         if (recovered.equals(refused)) {

@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's knowledge of shards that it has not open: which generation has each, and whether that
- * names it. Who speaks to it of a generation that it doesn't know is asked. Any thread.
+ * Tracks the shards that this node has not opened: their newest generations, and whether it is a
+ * voter in them. If a node sends a frame of an unknown generation, it is asked for that generation.
+ * Any thread.
  */
 final class GenerationRegistry {
     private static final Logger LOG =
@@ -42,7 +43,7 @@ final class GenerationRegistry {
     private final Map<ShardId, EarlyFrames> early = new HashMap<>();
 
     /**
-     * @param askMillis the shortest time from one question about a shard to the next
+     * @param askMillis the shortest interval between two requests about a shard
      */
     GenerationRegistry(Voter self, RaftHost host, LeaderListener listener, long askMillis) {
         this.self = self;
@@ -53,7 +54,7 @@ final class GenerationRegistry {
         this.askMillis = askMillis;
     }
 
-    /** That generation has the shard, unless a later one is known, or the store knows another. */
+    /** Records a generation of the shard, unless the same or a later one is known or stored. */
     void learn(ShardId shard, GroupConfiguration generation) {
         known.compute(
                 shard,
@@ -72,7 +73,7 @@ final class GenerationRegistry {
         return generation == null ? StoredGroup.newest(store, shard) : generation;
     }
 
-    /** A frame has come for a shard that is not open. */
+    /** Handles a frame for a shard that is not open. */
     void received(NodeId from, ShardId shard, long generation, byte[] frame) {
         try {
             switch (GenerationMessage.read(frame)) {
@@ -96,7 +97,10 @@ final class GenerationRegistry {
         }
     }
 
-    /** What came for a shard before it was opened: others want this node's vote. Any thread. */
+    /**
+     * Removes the frames that arrived before the shard was opened, such as vote requests. Any
+     * thread.
+     */
     List<byte[]> early(ShardId shard, GroupConfiguration generation) {
         synchronized (early) {
             EarlyFrames frames = early.remove(shard);
@@ -119,8 +123,8 @@ final class GenerationRegistry {
     }
 
     /**
-     * A generation that is told of is decided, in force or not; and here is nothing that it could
-     * take the place of, unless the store has a replica that is about to be opened.
+     * An announced generation is decided, even if it is not in effect yet. It can replace nothing
+     * here, unless the store has a replica that is about to be opened.
      */
     private void hear(ShardId shard, GroupConfiguration heard) {
         GroupConfiguration stored = StoredGroup.newest(store, shard);
@@ -128,7 +132,7 @@ final class GenerationRegistry {
             return;
         }
         learn(shard, heard);
-        // Those of the first generation are opened by who places them.
+        // The initial placement opens the replicas of generation 1.
         if (heard.number() > 1
                 && heard.names(self)
                 && heard.equals(known.get(shard))

@@ -3,18 +3,21 @@ package io.carillon.cluster.replication.raft;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The caller, if any, that waits until a generation is in force. On the shard's loop. */
+/** The caller, if any, that waits for a generation to take effect. On the shard's loop. */
 final class GenerationWaiter {
     private long generation;
     private @Nullable CompletableFuture<Void> done;
 
-    /** That generation, or a later one, is waited for; who waited before is heard of no more. */
+    /**
+     * Waits for that generation or a later one. It replaces an earlier waiter, without completing
+     * it.
+     */
     void begin(long number, CompletableFuture<Void> whenInForce) {
         generation = number;
         done = whenInForce;
     }
 
-    /** The generation is in force. */
+    /** That generation has taken effect. */
     void inForce(long number) {
         CompletableFuture<Void> waiting = done;
         if (waiting != null && generation <= number) {
@@ -23,7 +26,7 @@ final class GenerationWaiter {
         }
     }
 
-    /** It won't be. */
+    /** The awaited generation will not take effect. */
     void fail(String reason) {
         CompletableFuture<Void> waiting = done;
         if (waiting != null) {

@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shards of which this node has replicas: opens them, finds them, and brings to their loops
- * what is for them. Any thread where not said otherwise.
+ * The shards of which this node has replicas. It opens them, and dispatches frames and tasks to
+ * their loops. Any thread, unless noted otherwise.
  */
 final class HeldShards<R> {
     /** Frames queued for one loop; further ones are dropped, and Raft sends them again. */
@@ -53,12 +53,12 @@ final class HeldShards<R> {
                         shared.settings().timing().heartbeatMillis());
     }
 
-    /** That generation has the shard, unless the store knows another. */
+    /** See {@link GenerationRegistry#learn}. */
     void place(ShardId shard, GroupConfiguration generation) {
         registry.learn(shard, generation);
     }
 
-    /** The newest generation that is known; null if none is. May read the store. */
+    /** The shard's newest known generation, or null. May read the store. */
     @Nullable GroupConfiguration generation(ShardId shard) {
         Reconfiguration<R> reconfiguration = open.get(shard);
         return reconfiguration == null
@@ -90,7 +90,7 @@ final class HeldShards<R> {
             stored = StoredGroup.read(shared.host().store(), shard);
         }
         if (stored != null && !stored.generation().names(self)) {
-            stored = null; // all that is left of it is that it was given up
+            stored = null; // the stored row only records that the replica was removed
         }
         GroupConfiguration generation = stored == null ? generation(shard) : stored.generation();
         if (generation == null) {
@@ -142,7 +142,7 @@ final class HeldShards<R> {
         return open.get(shard);
     }
 
-    /** The shard, on its loop; it has to be open. */
+    /** The shard, which must be open. On its loop. */
     Reconfiguration<R> get(ShardId shard) {
         Reconfiguration<R> reconfiguration = open.get(shard);
         if (reconfiguration == null) {
@@ -152,12 +152,12 @@ final class HeldShards<R> {
         return reconfiguration;
     }
 
-    /** All replicas that have the state of an open shard. */
+    /** The current replica of each open shard. */
     Collection<ShardReplica<R>> replicas() {
         return open.values().stream().map(Reconfiguration::current).toList();
     }
 
-    /** Runs the task on the shard's loop; the result fails if there is none. */
+    /** Runs the task on the shard's loop. The result fails if the shard is not open. */
     CompletableFuture<Void> withShard(
             ShardId shard, BiConsumer<Reconfiguration<R>, CompletableFuture<Void>> task) {
         CompletableFuture<Void> result = new CompletableFuture<>();
@@ -173,7 +173,7 @@ final class HeldShards<R> {
         return result;
     }
 
-    /** Runs the task for each shard on its loop; completes when all have, or one has failed. */
+    /** Runs the task for each shard on its loop. The result fails if any of them does. */
     CompletableFuture<Void> onEach(Consumer<Reconfiguration<R>> task) {
         return CompletableFuture.allOf(
                 open.values().stream()
@@ -200,7 +200,7 @@ final class HeldShards<R> {
         return done;
     }
 
-    /** A frame of another node: to the shard, or to whoever knows why it is not here. */
+    /** Passes another node's frame to its shard, or to the registry if that shard is not open. */
     void received(NodeId from, ShardId shard, long generation, byte[] frame) {
         Reconfiguration<R> reconfiguration = open.get(shard);
         if (reconfiguration == null) {
@@ -241,7 +241,7 @@ final class HeldShards<R> {
         }
     }
 
-    /** Has a replica of an earlier generation ask the shard's leader. */
+    /** Makes a replica of an earlier generation ask the shard's leader for the current one. */
     void ask(ShardId shard, NodeId leader, long generation) {
         Reconfiguration<R> reconfiguration = open.get(shard);
         if (reconfiguration != null
@@ -250,7 +250,7 @@ final class HeldShards<R> {
         }
     }
 
-    /** Frames that were not taken. */
+    /** How many frames were dropped. */
     long droppedFrames() {
         return droppedFrames.sum();
     }

@@ -64,7 +64,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
     private static final Logger LOG =
             LoggerFactory.getLogger("io.carillon.cluster.replication.raft");
 
-    /** Where the log is; the store has to have it. */
+    /** Holds the log. The store must include this space. */
     public static final Space SPACE = GroupRows.SPACE;
 
     private static final long CLOSE_MILLIS_MAX = 10_000;
@@ -123,8 +123,8 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
     }
 
     /**
-     * A log that waits for the disk on a thread of its own, {@code log-0}, and reads what is to be
-     * compared on another one, {@code digest-0}.
+     * Starts a log that syncs on its own thread, {@code log-0}, and computes the digests for
+     * consistency checks on another, {@code digest-0}.
      */
     public static <R> RaftLog<R> start(
             NodeId node,
@@ -153,7 +153,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
         }
     }
 
-    /** A log on what the host gives it, so that a test decides all that happens. */
+    /** Creates a log on the host's threads and clock, so that a test controls them. */
     public static <R> RaftLog<R> create(
             RaftHost host, RaftSettings settings, LeaderListener listener) {
         return create(host, settings, listener, _ -> false);
@@ -168,40 +168,40 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
         return new RaftLog<>(host, settings, listener, List.of(), syncsInline, true);
     }
 
-    /** A log that answers before its disk has what it says: to show that tests notice. */
+    /** Creates a log that responds before its sync, to prove that the tests detect that. */
     static <R> RaftLog<R> unsafe(RaftHost host, RaftSettings settings, LeaderListener listener) {
         return new RaftLog<>(host, settings, listener, List.of(), _ -> false, false);
     }
 
-    /** Which start of the node with this disk it is, from 1. */
+    /** The number of this start of the node with this disk, from 1. */
     public long start() {
         return node.start();
     }
 
-    /** The number of this node's disk, by which generations name its replicas. */
+    /** The ID of this node's disk, by which generations identify its replicas. */
     public DiskId disk() {
         return node.disk();
     }
 
     /**
-     * Says who has replicas of a shard at first: what the cluster was founded with. What the store
-     * knows is not changed by it. Any thread, before {@link #open}.
+     * Sets a shard's initial voters, from the bootstrap record. It does not override a stored
+     * generation. Any thread, before {@link #open}.
      */
     public void place(ShardId shard, GroupConfiguration generation) {
         held.place(shard, generation);
     }
 
     /**
-     * The newest generation of a shard that this node knew of when the shard was placed, or later,
-     * while it was not open; null if none. Any thread; may read the store.
+     * The newest generation of a shard that this node knows, or null. Any thread; may read the
+     * store.
      */
     public @Nullable GroupConfiguration generation(ShardId shard) {
         return held.generation(shard);
     }
 
     /**
-     * True if this node, with this disk, has a replica of the shard, or is to get one: then the
-     * shard has to be opened. Any thread; may read the store.
+     * True if this node, with this disk, is a voter of the shard, so that the shard has to be
+     * opened. Any thread; may read the store.
      */
     public boolean holds(ShardId shard) {
         GroupConfiguration generation = generation(shard);
@@ -220,7 +220,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
      * {@inheritDoc}
      *
      * @throws IllegalStateException if this node, with this disk, has no replica of the shard
-     * @throws io.carillon.storage.StorageException if what the store has of it is damaged
+     * @throws io.carillon.storage.StorageException if its stored replica is corrupt
      */
     @Override
     public void open(ShardId shard, Loop loop, ShardMachine<R> machine) {
@@ -242,7 +242,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
         reconfiguration.current().append(fence, record);
     }
 
-    /** Makes what was appended so far readable through {@link #view}; costs next to nothing. */
+    /** Makes the records that were appended so far readable through {@link #view}. It is cheap. */
     @Override
     public void flush(ShardId shard) {
         held.get(shard).current().flush();
@@ -259,9 +259,8 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
     }
 
     /**
-     * The store as the leader of the shard reads it: with what it appended on top, though it is not
-     * committed, from the end of the turn or {@link #flush} on. On the shard's loop, also what is
-     * read from it.
+     * The store as the shard's leader reads it. It includes uncommitted records, from the end of
+     * their turn or a {@link #flush} on. Use it only on the shard's loop.
      */
     public StoreView view(ShardId shard) {
         return held.get(shard).view();
@@ -283,9 +282,10 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
     }
 
     /**
-     * Hands the leadership of a shard to another of its replicas. Records are refused as busy
-     * meanwhile. The result fails if the other does not take over in time; this node goes on then.
-     * It fails too if this node has no replica of the shard, or does not lead it. Any thread.
+     * Transfers the leadership of a shard to another replica. Records are rejected as busy
+     * meanwhile. The result fails if that replica does not take over in time, and this node then
+     * goes on leading. It also fails if this node has no replica of the shard, or does not lead it.
+     * Any thread.
      */
     public CompletableFuture<Void> transfer(ShardId shard, NodeId to) {
         return held.withShard(
@@ -293,14 +293,14 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
     }
 
     /**
-     * Gives a shard that this node leads other voters: seals its generation and starts the next
-     * from the sealed state. Records are refused for a moment; then the next generation elects its
-     * leader, and new voters are filled while the others go on. Completes once the next generation
-     * is in force, so that nobody needs the one before.
+     * Changes the voters of a shard that this node leads: it seals the current generation, and
+     * starts the next from the sealed state. Records are rejected briefly. Then the next generation
+     * elects its leader, and new voters get a snapshot while the others serve. The result completes
+     * once the next generation is in effect, so that the previous one is no longer needed.
      *
-     * <p>It fails if this node does not lead the shard or another generation than the one before
-     * {@code next} has it, if too few of those who stay are in sync, and if this node loses the
-     * leadership meanwhile: the seal may come to be then all the same. Any thread.
+     * <p>It fails if this node does not lead the shard, if {@code next} does not follow the current
+     * generation, or if too few of the remaining voters are in sync. It also fails if this node
+     * loses the leadership meanwhile, although the seal may then still be committed. Any thread.
      *
      * @param next see {@link GroupConfiguration#next}
      */
@@ -310,40 +310,40 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
     }
 
     /**
-     * Another node leads the shard in that generation. If this node still has a replica of an
-     * earlier one it asks there what has become of it: those who could say so may have left. Any
-     * thread.
+     * Reports that another node leads the shard in that generation. If this node still has a
+     * replica of an earlier one, it asks that leader about it, because its former peers may have
+     * left. Any thread.
      */
     public void ask(ShardId shard, NodeId leader, long generation) {
         held.ask(shard, leader, generation);
     }
 
     /**
-     * Goes on with a shard from what this node alone has of it, as a generation of its own: for
-     * when a majority of the voters is gone for good. What only they had is lost. Should they come
-     * back they are refused; give the shard other voters with {@link #reassign}, they may be among
-     * them. Completes when records are taken again; fails if the shard has a leader, or this node
-     * no state to go on from. Any thread.
+     * Force-recovers a shard from this node's replica, as a new generation with one voter. Use it
+     * when a majority of the voters is permanently lost; data that only they had is lost too. If
+     * they return they are rejected, until {@link #reassign} makes them voters again. The result
+     * completes when records are accepted again. It fails if the shard has a leader, or this node
+     * has no usable state. Any thread.
      */
     public CompletableFuture<Void> recoverAlone(ShardId shard) {
         return held.withShard(shard, Reconfiguration::recoverAlone);
     }
 
     /**
-     * As {@link #recoverAlone(ShardId)}, on the store of a node that is stopped.
+     * Like {@link #recoverAlone(ShardId)}, but on the store of a stopped node.
      *
-     * @return the generation that has begun
-     * @throws IllegalStateException if the store has no state of the shard to go on from
-     * @throws io.carillon.storage.StorageException if it can't be read or written
+     * @return the new generation
+     * @throws IllegalStateException if the store has no usable state of the shard
+     * @throws io.carillon.storage.StorageException if the store cannot be read or written
      */
     public static GroupConfiguration recoverAlone(Store store, NodeId node, ShardId shard) {
         return Recovery.run(store, shard, new Voter(node, NodeRows.disk(store)));
     }
 
     /**
-     * A frame of another node's {@link RaftTransport} has come. If this node has no replica of the
-     * shard, it asks who has, and drops it. Any thread; never blocks, save for a look into the
-     * store.
+     * Handles a frame from another node's {@link RaftTransport}. If this node has no replica of the
+     * shard, it asks the sender for the shard's generation instead. Any thread; it may read the
+     * store, but does not block otherwise.
      */
     public void received(NodeId from, ShardId shard, long generation, byte[] frame) {
         held.received(from, shard, generation, frame);
@@ -387,37 +387,42 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
         return held.replicas().stream().anyMatch(ShardReplica::isUnstable);
     }
 
-    /** Frames that were not taken: too many waited, or the shard is not open. Any thread. */
+    /**
+     * Frames that were dropped because too many were queued, or their shard was not open. Any
+     * thread.
+     */
     public long droppedFrames() {
         return held.droppedFrames();
     }
 
-    /** Times that a replica of this node was filled since it was opened. On the loop of all. */
+    /**
+     * How many snapshots this node's current replicas have installed. Only if they share one loop.
+     */
     long installs() {
         return held.replicas().stream().mapToLong(ShardReplica::installs).sum();
     }
 
-    /** Times that this node began to fill a replica elsewhere with a shard's state. Any thread. */
+    /** How many snapshot transfers this node has begun as a leader. Any thread. */
     public long fills() {
         return shared.bandwidth().begun();
     }
 
-    /** Bytes of states sent to fill replicas elsewhere. Any thread. */
+    /** The bytes that this node has sent in snapshot transfers. Any thread. */
     public long fillBytes() {
         return shared.bandwidth().bytesTaken();
     }
 
-    /** Times that a replica of this node was found to differ from the others. Any thread. */
+    /** How often a replica of this node was found to have diverged. Any thread. */
     public long diverged() {
         return shared.diverged().sum();
     }
 
-    /** Where this node's replicas stood at their last heartbeat. Any thread. */
+    /** The state of this node's replicas at their last heartbeat. Any thread. */
     public List<ReplicaStats> replicas() {
         return held.replicas().stream().map(ShardReplica::stats).toList();
     }
 
-    /** Where this node's replica of a shard stands, in a sentence for people. On the loop. */
+    /** Describes this node's replica of a shard in one sentence. On the loop. */
     public String status(ShardId shard) {
         return held.get(shard).current().status();
     }
@@ -432,8 +437,8 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
     }
 
     /**
-     * Stops all replicas, at most ten seconds, and syncs a last time. Who wants no interruption
-     * hands the leaderships over before. The shards' loops have to be running still.
+     * Stops all replicas, waiting at most ten seconds, and syncs once more. Transfer the
+     * leaderships first to avoid an interruption. The shards' loops must still be running.
      */
     @Override
     public void close() {

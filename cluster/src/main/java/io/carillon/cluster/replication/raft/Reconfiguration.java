@@ -26,14 +26,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The generations of a shard on this node: the one whose replica has the state, and the one before
- * it until nobody needs that any more. On the shard's loop.
+ * A shard's generations on this node: the current one, whose replica has the state, and the
+ * previous one for as long as it is needed. On the shard's loop.
  *
- * <p>Whoever applies the seal of a generation begins the next one, if it is a voter there, from the
- * state as it is, and stays a member of the old group: others have yet to hear from it that it is
- * sealed. Once something is committed in the new generation, that is in force: it goes on by itself
- * whoever fails now. Then the old group ends, and who still asks for it is told: it begins anew
- * without a state, to be filled, or drops what it has, if it is no voter any more.
+ * <p>A replica that applies a generation's seal starts the next generation from its current state,
+ * if it is a voter there. It also stays in the old group, whose other members may not have learned
+ * of the seal. The new generation takes effect once it has committed an entry, because it no longer
+ * depends on the old one. The old group then ends, and a node that still addresses it gets a
+ * notice. That node starts the new generation empty and receives a snapshot, or drops its replica
+ * if it is no longer a voter.
  */
 final class Reconfiguration<R> {
     private static final Logger LOG =
@@ -55,9 +56,9 @@ final class Reconfiguration<R> {
     private boolean ended;
 
     /**
-     * @param first the generation that the shard is opened in
-     * @param stored what the store has of that generation, or null: then it begins without a state
-     * @param givenUp told when this node has no replica of the shard any more
+     * @param first the generation in which the shard is opened
+     * @param stored the stored state of that generation, or null to start empty
+     * @param givenUp called when this node no longer has a replica of the shard
      */
     Reconfiguration(
             ShardId shard,
@@ -138,12 +139,12 @@ final class Reconfiguration<R> {
         return loop;
     }
 
-    /** The replica that has the state. Any thread for what is any thread there. */
+    /** The replica that has the state. Any thread may call its thread-safe methods. */
     ShardReplica<R> current() {
         return current;
     }
 
-    /** What the shard reads: the store, and above it what this leader appended. */
+    /** The shard's view of the store, which includes this leader's uncommitted changes. */
     StoreView view() {
         return overlay;
     }
@@ -158,15 +159,15 @@ final class Reconfiguration<R> {
     }
 
     /**
-     * How many voters stand for election before this one: if all did at once when a cluster starts,
-     * none would have the votes for seconds. Each is the first for its part of the shards.
+     * How many voters stand for election before this one. If all did so at once when a cluster
+     * starts, split votes would last for seconds. Each voter is first for its share of the shards.
      */
     private int turn(GroupConfiguration generation) {
         int voters = generation.voters().size();
         return Math.floorMod(generation.indexOf(self) - shard.number(), voters);
     }
 
-    /** Seals the current generation; the result completes when the next one is in force. */
+    /** Seals the current generation. The result completes when the next one has taken effect. */
     void reassign(GroupConfiguration next, CompletableFuture<Void> done) {
         current.seal(next, done);
         if (!done.isDone()) {
@@ -174,7 +175,7 @@ final class Reconfiguration<R> {
         }
     }
 
-    /** A frame has come that another node's replica or succession sent. */
+    /** Handles a Raft frame or a generation message from another node. */
     void received(NodeId from, long generation, byte[] frame) {
         if (ended) {
             return;
@@ -193,7 +194,7 @@ final class Reconfiguration<R> {
         }
     }
 
-    /** A later generation is led there: if it needs nobody here, that leader says so. */
+    /** Asks the leader of a later generation whether this node is still a voter. */
     void ask(NodeId leader, long generation) {
         if (!ended && generation > current.generation().number()) {
             talk.ask(leader, generation);
@@ -221,8 +222,9 @@ final class Reconfiguration<R> {
     }
 
     /**
-     * As long as the next generation is not in force, this one's state may be the only one. If
-     * there is another one behind the next, that was in force: it could not have been sealed else.
+     * Handles a notice of a later generation. Until the next generation is in effect, this one's
+     * state may be the only copy, so it is kept. A generation beyond the next proves that the next
+     * one took effect, since only then could it be sealed.
      */
     private void learn(NodeId from, GenerationMessage.Notice notice) {
         GroupConfiguration heard = notice.generation();
@@ -254,8 +256,8 @@ final class Reconfiguration<R> {
     }
 
     /**
-     * Goes on from what this node has, without asking anybody: the others are gone for good. The
-     * result completes when records are taken again.
+     * Force-recovers the shard from this replica, because the other voters are permanently lost.
+     * The result completes when records are accepted again.
      */
     void recoverAlone(CompletableFuture<Void> done) {
         if (ended || current.hearsLeader()) {
@@ -292,8 +294,8 @@ final class Reconfiguration<R> {
     }
 
     /**
-     * The generation is sealed on this node's disk. Its leader is to lead the next one, too: the
-     * other voters do not stand against it, and have kept what it sent before they were there.
+     * Starts the next generation, after the seal is on this node's disk. The same node should lead
+     * it, so the other voters delay their candidacy, and replay the frames that arrived early.
      */
     private void goOn(GroupConfiguration sealed, GroupConfiguration next) {
         if (sealed.equals(current.generation()) && next.names(self)) {
@@ -306,8 +308,9 @@ final class Reconfiguration<R> {
     }
 
     /**
-     * This replica misses what it can't get any more, for whoever has it has gone on: it does, too,
-     * and is filled there. The old group keeps its vote until the next generation is in force.
+     * Starts the next generation empty, because the nodes that have this replica's missing entries
+     * have moved on. It receives a snapshot there, and still votes in the old group until the next
+     * generation is in effect.
      */
     private void goOnEmpty(GroupConfiguration next) {
         LOG.info("{}: joining generation {} with an empty replica", shard, next.number());
@@ -320,10 +323,10 @@ final class Reconfiguration<R> {
         current.start(0);
     }
 
-    /** The replica goes on without a state, for the leader to fill it. */
+    /** Discards a diverged state, so that the leader rebuilds this replica. */
     private void beginAnew(GroupConfiguration generation, String why, int leaderTerm) {
         if (ended || !generation.equals(current.generation())) {
-            return; // the state is the next generation's
+            return; // the state now belongs to the next generation
         }
         LOG.error(
                 "{}: the local replica has diverged and will be rebuilt from the leader, because {}."
@@ -367,14 +370,14 @@ final class Reconfiguration<R> {
         givenUp.accept(heard);
     }
 
-    /** Ends all, once. */
+    /** Stops both generations permanently. */
     void stop(String reason) {
         ended = true;
         stopReplicas(reason);
         awaited.fail(reason);
     }
 
-    /** Writes what the turn changed, and ends all. */
+    /** Writes the changes of this turn, and stops. */
     void close() {
         current.finish();
         stop("the node is stopping");

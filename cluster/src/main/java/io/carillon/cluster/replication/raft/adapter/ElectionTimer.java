@@ -7,10 +7,10 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 
 /**
- * Adds the election timing of Raft that MicroRaft lacks. Who has voted for another gives it an
- * election timeout to lead, where MicroRaft stands for election itself at the next heartbeat. And
- * who is not elected waits for a time of its own, longer each time, before it asks for votes in
- * another term: else votes that take longer than that never count. On the shard's loop.
+ * Adds the election timing that MicroRaft lacks. After granting a vote, a replica gives the
+ * candidate an election timeout to take over, whereas MicroRaft would stand for election at the
+ * next heartbeat. A candidate that is not elected waits for a random and growing time before it
+ * starts another term, or slow votes would never count. On the shard's loop.
  */
 public final class ElectionTimer {
     private static final int ROUNDS_MAX = 4;
@@ -48,7 +48,7 @@ public final class ElectionTimer {
         this.askedMillis = endMillis - 10 * timeoutMillis;
     }
 
-    /** Another is about to lead. */
+    /** Gives another replica time to take over. */
     void restart() {
         leave(backoff.factor());
     }
@@ -89,17 +89,17 @@ public final class ElectionTimer {
         return backoff.factor();
     }
 
-    /** Others stand for election first, for so many election timeouts. */
+    /** Lets other replicas stand for election first, for this many election timeouts. */
     void leave(int timeouts) {
         endMillis = clock.millis() + timeouts * timeoutMillis;
     }
 
-    /** True while this node does not stand for election. */
+    /** True while this node must not stand for election. */
     boolean isRunning() {
         return clock.millis() < Math.max(endMillis, yieldEndMillis);
     }
 
-    /** How long to wait for votes that are being asked for; at least that long. */
+    /** How long to wait for the votes of a new round; at least {@code shortest}. */
     long votesMillis(long shortest) {
         long now = clock.millis();
         rounds = now - askedMillis < 10 * timeoutMillis ? Math.min(rounds + 1, ROUNDS_MAX) : 0;

@@ -20,9 +20,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * MicroRaft's way out. A vote or an acknowledgement is a promise about what this node's disk holds,
- * so it is held back until the disk does. A leader's requests promise nothing: they leave at once,
- * and all disks work at the same time.
+ * MicroRaft's outgoing transport. A vote or an acknowledgement is a promise about this node's disk,
+ * so it is held back until the sync. A leader's requests promise nothing and leave at once, so that
+ * all disks write in parallel.
  */
 public final class GatedTransport implements Transport {
     private final Outbox outbox;
@@ -37,11 +37,12 @@ public final class GatedTransport implements Transport {
     private final boolean holdsBack;
 
     /**
-     * @param heartbeat whether followers are to be told what is committed, though nothing new is
-     * @param mayBeginEmpty whether a replica without state and log may lead: not if others of the
-     *     group begin with a state
-     * @param isInstalling true while the replica has no state: it can't lead, whatever its log has
-     * @param holdsBack false breaks Raft; for the test that shows that the simulator notices
+     * @param heartbeat true while requests without entries should be sent too
+     * @param mayBeginEmpty whether a replica without state and log may lead; false if other voters
+     *     start with a state
+     * @param isInstalling true while the replica has no state, so that it must not lead, whatever
+     *     its log contains
+     * @param holdsBack false breaks Raft, for the test that proves that the simulator notices
      */
     public GatedTransport(
             Outbox outbox,
@@ -80,7 +81,7 @@ public final class GatedTransport implements Transport {
         boolean stands = message instanceof PreVoteRequest || message instanceof VoteRequest;
         boolean isEmpty = !mayBeginEmpty && lastLogIndex.getAsLong() == 0;
         if (stands && (isEmpty || isInstalling.getAsBoolean())) {
-            outbox.ask(to); // it has heard from no leader: the others may have gone on
+            outbox.ask(to); // it has heard from no leader, so the group may have moved on
             return;
         }
         if (message instanceof PreVoteRequest && electionTimer.isRunning()) {
@@ -120,9 +121,10 @@ public final class GatedTransport implements Transport {
     }
 
     /**
-     * A leader tells each follower at once that an entry is committed. Nobody there waits for it:
-     * it goes with the next entry, or the next heartbeat, and a message that is alone on its way
-     * costs half the frames. An answer that the leader counts on has a number.
+     * True for a request that only announces a commit, which MicroRaft sends to each follower at
+     * once. No follower waits for that, so it is left to the next entry or heartbeat, which halves
+     * the frames for a lone message. A request whose response the leader needs has a sequence
+     * number.
      */
     private static boolean isNewsOnly(RaftMessage message) {
         return message instanceof AppendEntriesRequest request
@@ -131,8 +133,8 @@ public final class GatedTransport implements Transport {
     }
 
     /**
-     * A follower that answers a heartbeat says that it lives, no more. That goes with its own
-     * heartbeats, instead of waking both nodes once more.
+     * True for a follower's response to a heartbeat, which only shows that it is alive. It is sent
+     * with the follower's own heartbeats, instead of waking both nodes again.
      */
     private static boolean isSignOfLife(RaftMessage message) {
         return message instanceof AppendEntriesSuccessResponse answer

@@ -30,22 +30,21 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The MicroRaft node of a group, which never changes its members. On the shard's loop.
+ * Wraps the MicroRaft node of a group, whose members never change. On the shard's loop.
  *
- * <p>It reaches into the library's own packages in the few places that its interface leaves out;
- * the version is pinned.
+ * <p>It uses MicroRaft's internal packages where its API is insufficient, so the version is pinned.
  */
 public final class GroupNode {
-    /** Entries that a leader may have appended and not committed, also those of leaders before. */
+    /** The limit on a leader's uncommitted entries, including those of earlier leaders. */
     static final int PENDING_ENTRIES_MAX = 1_024;
 
-    /** What a follower may lack of what is committed and still take over at once. */
+    /** How many committed entries a follower may lack and still count as in sync. */
     private static final int LAG_ENTRIES_MAX = 128;
 
     /**
-     * By so many terms the first leader after a start of the whole cluster is ahead of what the
-     * disks know: if they were put back to an earlier state, a replica that was not, or less far,
-     * would else have other entries of the same term, or of later ones.
+     * The first leader after a restart of the whole cluster skips this many terms. If the disks
+     * were rolled back, a replica that was rolled back less could otherwise have different entries
+     * with the same or later terms.
      */
     private static final int TERMS_SKIPPED = 64;
 
@@ -112,14 +111,14 @@ public final class GroupNode {
     /**
      * Joins the group.
      *
-     * @param timeouts how many election timeouts others have to stand for election first
+     * @param timeouts for how many election timeouts other replicas may stand for election first
      */
     public void start(int timeouts) {
         electionTimer.leave(timeouts);
         executor.inline(node::start);
     }
 
-    /** No task of it runs any more: from outside the node is gone. */
+    /** Runs no further task, so the node appears to have crashed. */
     public void stop() {
         executor.close();
     }
@@ -212,12 +211,15 @@ public final class GroupNode {
         }
     }
 
-    /** Whether an entry would be appended now: not while another is to be elected. */
+    /** Whether an entry would be appended now, which it is not during a leadership transfer. */
     public boolean takesEntries() {
         return leads() && state().leadershipTransferState() == null;
     }
 
-    /** Another replica would vote for this one, or not. */
+    /**
+     * Handles a response to this replica's pre-vote, and skips terms if {@link #TERMS_SKIPPED}
+     * applies.
+     */
     public void handlePreVote(PreVoteResponse vote) {
         CandidateState votes = state().preCandidateState();
         if (votes == null
@@ -236,7 +238,7 @@ public final class GroupNode {
         }
     }
 
-    /** Appends an entry; false if the node does not take it. */
+    /** Appends an entry, and returns false if MicroRaft does not accept it. */
     public boolean replicate(Operation operation) {
         long before = lastIndex();
         executor.inline(() -> node.replicate(operation));
@@ -244,10 +246,10 @@ public final class GroupNode {
     }
 
     /**
-     * Tells followers at once what is committed, where they would hear with the next heartbeat. One
-     * that has yet to answer what it was sent last is told by a later call.
+     * Sends the commit index to followers now, instead of with the next heartbeat. A follower with
+     * an unanswered request is left for a later call.
      *
-     * @param told those who know; gets whoever is told now
+     * @param told the followers that have been notified; this call adds to it
      */
     public void tellCommitted(Set<GroupMember> told) {
         LeaderState leader = state().leaderState();
@@ -267,8 +269,8 @@ public final class GroupNode {
     }
 
     /**
-     * Tells followers that have something to answer that they have a leader: MicroRaft tells them
-     * nothing until they do, and who works on a large entry would elect another.
+     * Sends a heartbeat to followers with an unanswered request. MicroRaft sends them nothing until
+     * they respond, so one that is busy with a large entry would start an election.
      */
     public void reassure() {
         LeaderState leader = state().leaderState();
@@ -287,10 +289,7 @@ public final class GroupNode {
                         });
     }
 
-    /**
-     * A follower has more of the log than was known: whatever it was sent last, it takes the next
-     * entries now.
-     */
+    /** A follower has acknowledged more of the log, so it may get the next entries at once. */
     public void progressed(AppendEntriesSuccessResponse answer) {
         LeaderState leader = state().leaderState();
         FollowerState follower =
@@ -300,7 +299,7 @@ public final class GroupNode {
         }
     }
 
-    /** Completes when another leads, or exceptionally if that did not come to be. */
+    /** Completes when the target leads, and fails if the transfer does. */
     public CompletableFuture<?> transferTo(GroupMember target) {
         CompletableFuture<?>[] result = new CompletableFuture<?>[1];
         executor.inline(() -> result[0] = node.transferLeadership(target));
@@ -310,7 +309,7 @@ public final class GroupNode {
                 : transfer;
     }
 
-    /** Forgets the log's beginning: the state in the store stands for it. */
+    /** Compacts the log up to the last applied entry. The state in the store is the snapshot. */
     public void cut() {
         if (log().snapshotIndex() < state().lastApplied()) {
             executor.inline(node::takeSnapshot);
@@ -371,14 +370,14 @@ public final class GroupNode {
         electionTimer.leave(backoffFactor() + 1);
     }
 
-    /** Ceases to lead, without asking who could go on. */
+    /** Stops leading, without choosing a successor. */
     public void stepDown() {
         if (leads()) {
             node.toFollower(term());
         }
     }
 
-    /** The followers that answer and lack few entries or none; empty if this node does not lead. */
+    /** The followers that respond and lack few or no entries; empty if this node does not lead. */
     public Set<GroupMember> inSync() {
         LeaderState leader = state().leaderState();
         if (leader == null) {
@@ -399,7 +398,7 @@ public final class GroupNode {
         return inSync;
     }
 
-    /** A follower has no state: it is not in sync, whatever it acknowledged before. */
+    /** Marks a follower without state as out of sync, whatever it has acknowledged before. */
     public void lacksState(GroupMember member) {
         LeaderState leader = state().leaderState();
         if (leader != null) {
@@ -407,13 +406,16 @@ public final class GroupNode {
         }
     }
 
-    /** Who has the leader's whole log on disk, itself too; empty if this node does not lead. */
+    /**
+     * The replicas that have the leader's whole log on disk, possibly including the leader; empty
+     * if this node does not lead.
+     */
     public Set<GroupMember> complete() {
         LeaderState leader = state().leaderState();
         Set<GroupMember> complete = new HashSet<>();
         if (leader != null) {
             if (leader.flushedLogIndex() == lastIndex()) {
-                complete.add(self()); // not implied: followers alone can commit
+                complete.add(self()); // not implied, because the followers alone can be a quorum
             }
             leader.getFollowerStates()
                     .forEach(
@@ -426,14 +428,14 @@ public final class GroupNode {
         return complete;
     }
 
-    /** Takes over a term that was heard of. */
+    /** Becomes a follower in a term that another node has reported. */
     public void adoptTerm(int term) {
         node.toFollower(term);
     }
 
     /**
-     * A node that began to ask for votes and then heard the leader again does not ask a second time
-     * in that term: asks for it, once the leader has been silent for long.
+     * Restarts the pre-vote once the leader has timed out. MicroRaft does not repeat it within a
+     * term if the leader reappeared during the first one.
      */
     public void unblockElection() {
         if (state().role() == RaftRole.FOLLOWER
@@ -449,8 +451,8 @@ public final class GroupNode {
     }
 
     /**
-     * How far the leader's own log has got, if that is more than was said before: to be given to
-     * {@link #flushed} once it is durable. Null if it is not.
+     * The end of the leader's log, to be passed to {@link #flushed} once it is durable; null if it
+     * has not advanced since the last call.
      */
     public @Nullable Flush nextFlush() {
         LeaderState leader = state().leaderState();
@@ -466,10 +468,10 @@ public final class GroupNode {
         return new Flush(leader, last);
     }
 
-    /** The leader's own vote for its entries up to an index. */
+    /** The leader's own acknowledgement of its entries up to an index. */
     public record Flush(LeaderState leader, long index) {}
 
-    /** The leader's own log is on the disk up to there. */
+    /** Counts the leader's own log as durable up to that index. */
     public void flushed(Flush flush) {
         LeaderState leader = state().leaderState();
         if (leader == null
@@ -481,13 +483,13 @@ public final class GroupNode {
         node.tryAdvanceCommitIndex();
     }
 
-    /** Where entries that conflict with the leader's begin, all behind goes. */
+    /** Removes the entries from that index on, which conflict with the leader's. */
     public void truncateFrom(long index) {
         log().truncateEntriesFrom(index);
         state().invalidateFuturesFrom(index, new IndeterminateStateException());
     }
 
-    /** This node's own slot. */
+    /** This replica's identity in the group. */
     public GroupMember self() {
         return (GroupMember) node.getLocalEndpoint();
     }
@@ -504,12 +506,12 @@ public final class GroupNode {
         return state().term();
     }
 
-    /** Whether somebody leads and was heard of lately, this node maybe. */
+    /** Whether this node leads, or has recently heard from the leader. */
     public boolean hearsLeader() {
         return leads() || (leader() != null && !node.isLeaderHeartbeatTimeoutElapsed());
     }
 
-    /** Who leads in this term, as far as is known. */
+    /** The leader of this term, if it is known. */
     public @Nullable GroupMember leader() {
         return (GroupMember) state().leader();
     }
@@ -527,7 +529,7 @@ public final class GroupNode {
         return log().lastLogOrSnapshotIndex();
     }
 
-    /** The term of an entry that is in the log or at its cut; 0 if it is in neither. */
+    /** The term of an entry in the log or at its compaction point; otherwise 0. */
     public int termOf(long index) {
         BaseLogEntry entry =
                 index == log().snapshotIndex()

@@ -8,10 +8,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The heartbeat that all groups of a node have in common. What they have to say then leaves
- * together: a node that has nothing else to do is woken a few times per heartbeat, and not a few
- * times for each group. Each node has a moment of its own: followers that miss their leader stand
- * for election at a heartbeat, and if all did so at once nobody would win.
+ * One heartbeat timer for all groups of a node. Their messages leave together, so an idle node
+ * wakes a few times per period, and not a few times per group. Each node has its own phase, because
+ * followers stand for election at a heartbeat, and doing so at once would split the vote.
  */
 public final class Heartbeats {
     private final long periodMillis;
@@ -20,7 +19,7 @@ public final class Heartbeats {
     private final Map<Loop, List<Runnable>> next = new ConcurrentHashMap<>();
 
     /**
-     * @param phaseMillis when in each period; another moment for each node
+     * @param phaseMillis the offset within each period, which differs between nodes
      */
     public Heartbeats(long periodMillis, InstantSource clock, long phaseMillis) {
         this.periodMillis = periodMillis;
@@ -42,7 +41,10 @@ public final class Heartbeats {
     private void beat(Loop loop) {
         List<Runnable> due = next.remove(loop);
         if (due != null) {
-            due.forEach(loop::executeUrgent); // each by itself: one that fails takes no other along
+            due.forEach(
+                    loop
+                            ::executeUrgent); // separately, so that one failure does not affect the
+                                              // others
         }
     }
 }

@@ -6,19 +6,19 @@ import io.microraft.model.log.LogEntry;
 import java.lang.reflect.Field;
 
 /**
- * Mends the first index of MicroRaft's log. Each cut keeps a tenth of a full log for followers that
- * are a little behind, and sets the beginning so; if the cut before was nearer than that, the
- * beginning moves back over entries that are gone, and the next look at one of them fails. Cuts
- * come near to each other here: by bytes and by age, and where a replica was filled.
+ * Repairs the first index of MicroRaft's log. A compaction keeps a tenth of a full log for lagging
+ * followers, and sets the first index accordingly. If the previous compaction was closer than that,
+ * the index moves back over deleted entries, and the next access to them fails. Close compactions
+ * are common here, because they are also triggered by size, age and snapshots.
  *
- * <p>The beginning is a private field of the library, whose version is pinned.
+ * <p>The first index is a private field of MicroRaft, whose version is pinned.
  */
 final class LogHead {
     private static final Field RING = ring();
 
     private LogHead() {}
 
-    /** Moves the beginning forward to the first entry that is there. */
+    /** Moves the first index forward to the first entry that exists. */
     static void repair(RaftLog log) {
         ArrayRingbuffer<?> entries = entries(log);
         long head = entries.headSequence();
@@ -37,10 +37,10 @@ final class LogHead {
         entries.setHeadSequence(index);
     }
 
-    /** A slot may be empty, or belong to an entry that is a whole ring later. */
+    /** A slot may be empty, or hold an entry from a later round of the ring. */
     private static boolean isThere(ArrayRingbuffer<?> entries, long sequence) {
         return entries.read(sequence) instanceof LogEntry entry
-                && entry.getIndex() == sequence + 1; // they count from 1
+                && entry.getIndex() == sequence + 1; // indexes count from 1
     }
 
     private static ArrayRingbuffer<?> entries(RaftLog log) {

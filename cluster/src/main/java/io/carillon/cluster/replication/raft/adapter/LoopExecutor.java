@@ -8,8 +8,8 @@ import io.microraft.impl.task.LeaderElectionTimeoutTask;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs MicroRaft's tasks on the shard's loop. Its times are in whole seconds, so its time runs
- * faster than ours.
+ * Runs MicroRaft's tasks on the shard's loop. MicroRaft's timeouts are whole seconds, so its time
+ * is scaled to run faster than real time.
  */
 public final class LoopExecutor implements RaftNodeExecutor {
     private final Loop loop;
@@ -23,8 +23,8 @@ public final class LoopExecutor implements RaftNodeExecutor {
     private boolean closed;
 
     /**
-     * @param speed how many of MicroRaft's seconds pass in one of ours
-     * @param touched told before each task, which may change anything
+     * @param speed how many of MicroRaft's seconds pass in a real one
+     * @param touched called before each task, because any task may change the replica's state
      */
     public LoopExecutor(
             Loop loop,
@@ -39,7 +39,7 @@ public final class LoopExecutor implements RaftNodeExecutor {
         this.touched = touched;
     }
 
-    /** The first task of the call runs within it; tasks that this one brings up come later. */
+    /** Runs the call's first task synchronously. Further tasks that it submits run later. */
     void inline(Runnable call) {
         if (closed) {
             return;
@@ -63,14 +63,15 @@ public final class LoopExecutor implements RaftNodeExecutor {
         }
     }
 
-    /** What is to be done when the log may have been cut, before anybody looks at it. */
+    /** Sets the task that runs right after a possible compaction, before the log is read again. */
     void onCut(Runnable task) {
         cut = task;
     }
 
     /**
-     * What comes here would wait for the disk. Nothing may: when a batch is durable, the replica
-     * tells the leader's state how far that goes. But it comes right after each cut of the log.
+     * MicroRaft submits its blocking flush here. That is skipped, because the replica itself
+     * reports when a batch is durable. The flush also follows each compaction, so it serves as that
+     * signal.
      */
     @Override
     public void submit(Runnable task) {
@@ -108,7 +109,7 @@ public final class LoopExecutor implements RaftNodeExecutor {
         loop.schedule(millis, () -> loop.executeUrgent(due));
     }
 
-    /** What followers are to hear though there is no entry for them. */
+    /** Runs a call whose requests are sent even if they have no entries. */
     void heartbeat(Runnable call) {
         heartbeat = true;
         try {
@@ -122,7 +123,7 @@ public final class LoopExecutor implements RaftNodeExecutor {
         return heartbeat;
     }
 
-    /** No task runs any more. */
+    /** Runs no further task. */
     void close() {
         closed = true;
     }

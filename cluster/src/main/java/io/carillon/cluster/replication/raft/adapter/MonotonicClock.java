@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 
-/** Milliseconds that nobody can set: they go forward evenly from the start of the process. */
+/** A monotonic clock in milliseconds, which starts with the process. */
 public enum MonotonicClock implements InstantSource {
     SINCE_START;
 

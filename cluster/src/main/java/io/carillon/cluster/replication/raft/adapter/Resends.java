@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds a leader's requests that repeat a large entry before it can have been answered. MicroRaft
- * repeats whatever is not answered within a fifth of a second, and the copies of an entry of many
- * megabytes would stand in the way of all else. On the shard's loop.
+ * Detects a leader's requests that repeat a large entry before a response is possible. MicroRaft
+ * repeats a request after a fifth of a second, and copies of an entry of many megabytes would block
+ * all other traffic. On the shard's loop.
  */
 public final class Resends {
-    /** What any network and disk takes: 8 MiB a second. Entries of usual size are not held back. */
+    /**
+     * 8 MiB per second, which any network and disk achieve. Entries of usual size are not delayed.
+     */
     private static final int BYTES_PER_MILLI = 8 << 10;
 
     /** A backlog is read from the disk for each repeat, also while its follower is down. */
@@ -35,7 +37,7 @@ public final class Resends {
         this.clock = clock;
     }
 
-    /** Whether to leave the request out; else it counts as sent. */
+    /** Returns true if the request should be skipped. Otherwise it is recorded as sent. */
     boolean isTooSoon(GroupMember to, AppendEntriesRequest request) {
         List<LogEntry> entries = request.getLogEntries();
         if (entries.isEmpty()) {

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * these timeouts, which are otherwise fixed. On the shard's loop.
  */
 public final class ScaledClock extends Clock {
-    /** MicroRaft takes 0 for never. */
+    /** MicroRaft reads 0 as "never". */
     private static final long START_MILLIS = 1_000_000;
 
     private final InstantSource source;
@@ -79,6 +79,6 @@ public final class ScaledClock extends Clock {
 
     @Override
     public Clock withZone(ZoneId zone) {
-        return this; // nothing here asks for the time of day
+        return this; // the time zone is never used
     }
 }

@@ -1,4 +1,4 @@
-/** Runs MicroRaft on a shard's loop, and guards against the faults of its release. */
+/** Runs MicroRaft on a shard's loop, and works around the bugs of its release. */
 @NullMarked
 package io.carillon.cluster.replication.raft.adapter;
 

@@ -5,7 +5,7 @@ import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.log.LogEntry;
 import java.nio.ByteBuffer;
 
-/** Entries of a log as bytes, the same on the wire and on the disk: term, kind, payload. */
+/** The encoding of log entries, on the wire and on disk: term, kind and payload. */
 public final class Entries {
     public static final int HEADER_BYTES = 5;
 
@@ -17,7 +17,7 @@ public final class Entries {
 
     private Entries() {}
 
-    /** Finds the bytes of records that are no longer on the heap. */
+    /** Loads the payload of an entry that is no longer on the heap. */
     public interface PayloadSource {
         byte[] payload(long index);
     }
@@ -33,7 +33,7 @@ public final class Entries {
         };
     }
 
-    /** What the entry takes, without reading it. */
+    /** The entry's encoded size, without loading its payload. */
     public static int sizeBytes(LogEntry entry) {
         return switch ((Operation) entry.getOperation()) {
             case Operation.NewTerm newTerm -> HEADER_BYTES;
@@ -52,14 +52,14 @@ public final class Entries {
         out.putInt(entry.getTerm()).putByte(kind).putRest(payloadOf(entry, source));
     }
 
-    /** An entry whose payload is all that is left in the buffer. */
+    /** Decodes an entry whose payload is the rest of the buffer. */
     public static LogEntry read(long index, ByteBuffer in) {
         int term = in.getInt();
         int kind = in.get();
         return entry(index, term, operation(kind, rest(in)));
     }
 
-    /** As {@link #read}, but the payload of records stays where it is. */
+    /** Like {@link #read}, but does not load the payload of records. */
     public static LogEntry readHandle(long index, ByteBuffer in) {
         int term = in.getInt();
         int kind = in.get();
@@ -98,7 +98,7 @@ public final class Entries {
         };
     }
 
-    /** A length that what follows it can hold. */
+    /** Reads a length, and checks that the buffer has that many bytes left. */
     public static int checkedLength(ByteBuffer in) {
         int length = in.getInt();
         if (length < 0 || length > in.remaining()) {

@@ -14,13 +14,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The voters of a shard's group. A group never changes its voters; another generation takes over
- * from it.
+ * The voters of a shard's Raft group. A group never changes its voters; a new generation replaces
+ * it instead.
  *
- * @param number from 1, where a shard begins empty; grows with each change of the voters
- * @param voters one, two, three or five replicas; the order is part of the generation. Two survive
- *     no loss; of four, two could commit what the other two don't know
- * @param recovered the generation, this one or one before, that one node began from what it had,
+ * @param number 1 for a new, empty shard; increases with each change of the voters
+ * @param voters one, two, three or five replicas, whose order is part of the generation. Two
+ *     tolerate no failure; of four, two could commit what the other two do not know
+ * @param recovered the latest generation, up to this one, that a single node force-recovered
  *     without a majority; 0 if there is none
  */
 public record GroupConfiguration(long number, List<Voter> voters, long recovered) {
@@ -42,12 +42,12 @@ public record GroupConfiguration(long number, List<Voter> voters, long recovered
         }
     }
 
-    /** One that follows on nothing that was recovered. */
+    /** For a shard that has never been force-recovered. */
     public GroupConfiguration(long number, List<Voter> voters) {
         this(number, voters, 0);
     }
 
-    /** The next one, with these voters. */
+    /** The next generation, with these voters. */
     public GroupConfiguration next(List<Voter> nextVoters) {
         return new GroupConfiguration(number + 1, nextVoters, recovered);
     }
@@ -96,7 +96,7 @@ public record GroupConfiguration(long number, List<Voter> voters, long recovered
         return voters.contains(replica);
     }
 
-    /** The place of the replica among the voters, or -1. */
+    /** The replica's index among the voters, or -1. */
     public int indexOf(Voter replica) {
         return voters.indexOf(replica);
     }
@@ -106,8 +106,8 @@ public record GroupConfiguration(long number, List<Voter> voters, long recovered
     }
 
     /**
-     * A number that differs for other voters: messages of a group that has the same number but was
-     * put together from others are not taken.
+     * A hash of the generation. It lets a group reject the messages of another that has the same
+     * number but different voters.
      */
     public int tag() {
         int tag = 31 * Long.hashCode(number) + Long.hashCode(recovered);
