@@ -1,9 +1,9 @@
 /**
- * The log of a shard on several nodes: a Raft group per shard, all on one store and with one sync
- * for all that waits. The only importer of MicroRaft.
+ * Replicates shard logs across nodes. Each shard has a Raft group; all groups of a node share one
+ * store and its syncs. Only this package and its subpackages import MicroRaft.
  *
- * <p>Read {@link io.carillon.cluster.replication.raft.RaftLog}, then {@code ShardReplica}, which
- * says what happens in a turn.
+ * <p>Start with {@link io.carillon.cluster.replication.raft.RaftLog}, then read {@code
+ * ShardReplica}, which describes a turn.
  */
 @NullMarked
 package io.carillon.cluster.replication.raft;

@@ -130,9 +130,9 @@ public record GroupConfiguration(long number, List<Voter> voters, long recovered
     }
 
     /**
-     * Reads what {@link #toBytes} made.
+     * Parses the output of {@link #toBytes}.
      *
-     * @throws IllegalArgumentException if it is damaged or of a later release
+     * @throws IllegalArgumentException if it is corrupt or was written by a later release
      */
     public static GroupConfiguration read(byte[] bytes) {
         ByteBuffer in = ByteBuffer.wrap(bytes);

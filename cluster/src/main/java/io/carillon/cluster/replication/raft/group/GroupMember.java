@@ -3,9 +3,9 @@ package io.carillon.cluster.replication.raft.group;
 import io.microraft.RaftEndpoint;
 
 /**
- * A voter as MicroRaft knows it.
+ * A voter as MicroRaft identifies it.
  *
- * @param number the place in the generation's list
+ * @param number its index in the generation's list of voters
  */
 public record GroupMember(int number) implements RaftEndpoint {
     @Override

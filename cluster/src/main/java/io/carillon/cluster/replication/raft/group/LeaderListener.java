@@ -9,38 +9,39 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hears who leads the shards that this node has replicas of, and whether it has. Must not block;
- * called on the shard's loop unless it says otherwise.
+ * Notified when this node gains or loses a replica of a shard, and when the shard's leader changes.
+ * Must not block. Called on the shard's loop unless a method says otherwise.
  */
 public interface LeaderListener {
 
     /**
-     * This node leads the shard, and its machine was told before; or it goes on to, and other
-     * followers are in sync.
+     * This node has become the shard's leader, and its state machine has already been notified.
+     * Also called when the set of in-sync followers changes.
      *
-     * @param voters of the generation, this node among them
+     * @param voters the generation's voters, including this node
      * @param inSync the followers that could take over without a pause
      */
     void leads(ShardId shard, Epoch epoch, List<Voter> voters, Set<NodeId> inSync);
 
     /**
-     * This node has a replica and does not lead.
+     * This node has a replica and is not the leader.
      *
-     * @param leader as far as the replica knows, which may be late; null while it knows none
+     * @param leader the last leader that the replica knows of, which may be outdated; null if it
+     *     knows none
      */
     void follows(ShardId shard, Epoch epoch, @Nullable NodeId leader, List<Voter> voters);
 
     /**
-     * A generation names this node, which has no replica of the shard: it is to be opened, to be
-     * filled by the others. Called once for a generation. Any thread.
+     * A generation lists this node, which has no replica of the shard yet. The listener opens one,
+     * which is then rebuilt from the others. Called once per generation, on any thread.
      */
     void assigned(ShardId shard, GroupConfiguration generation);
 
     /**
-     * This node has no replica of the shard any more, and what it had is gone; its machine was told
-     * to follow before. The machine is not called again.
+     * This node's replica of the shard has been deleted. Its state machine was told to follow
+     * before, and is not called again.
      *
-     * @param generation that has the shard now
+     * @param generation the generation that holds the shard now
      */
     void unassigned(ShardId shard, GroupConfiguration generation);
 }

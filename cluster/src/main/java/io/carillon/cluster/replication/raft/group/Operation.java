@@ -5,19 +5,20 @@ import org.jspecify.annotations.Nullable;
 /** The content of an entry in a group's log. */
 public sealed interface Operation {
 
-    /** A leader's first entry: once it is applied, so is all before it. */
+    /** A leader's first entry. Once it is applied, so are all earlier entries. */
     record NewTerm() implements Operation {
         public static final NewTerm INSTANCE = new NewTerm();
     }
 
     /**
-     * The last entry that counts: the state as it is now is what the next generation begins with.
+     * The last effective entry of a generation. The next generation starts from the state at this
+     * entry.
      */
     record Seal(GroupConfiguration next) implements Operation {}
 
     /**
-     * The changes of a turn's records: a handle, whose bytes may be on the disk only. On the
-     * shard's loop.
+     * A handle to the changes made by a batch of records. The payload may be on disk only. Used on
+     * the shard's loop.
      */
     final class Records implements Operation {
         private final int sizeBytes;
@@ -31,7 +32,7 @@ public sealed interface Operation {
             this.pending = pending;
         }
 
-        /** Records that this node appends, with what they change. */
+        /** Records appended by this node, with their changes. */
         public static Records appended(byte[] payload, PendingChanges pending) {
             return new Records(payload.length, payload, pending);
         }
@@ -40,7 +41,7 @@ public sealed interface Operation {
             return new Records(payload.length, payload, null);
         }
 
-        /** Records that are read when they are needed. */
+        /** Records whose payload is read from the store on demand. */
         static Records stored(int sizeBytes) {
             return new Records(sizeBytes, null, null);
         }
@@ -49,7 +50,7 @@ public sealed interface Operation {
             return sizeBytes;
         }
 
-        /** Null if it has to be read from the disk. */
+        /** Returns null if the payload has to be read from the store. */
         public byte @Nullable [] payload() {
             return payload;
         }
@@ -58,7 +59,10 @@ public sealed interface Operation {
             payload = null;
         }
 
-        /** The changes before they were bytes, if this node appended them and leads since. */
+        /**
+         * Returns the changes in unencoded form, if this node appended them and has been the leader
+         * since.
+         */
         public @Nullable PendingChanges pending() {
             return pending;
         }

@@ -7,21 +7,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The changes of an entry that this node appended and that is not committed: applied once, read
- * through the overlay until then, and written then. On the shard's loop.
+ * The changes of an uncommitted entry that this node appended. Each record is applied once; its
+ * changes are read through the overlay until the commit, and are written then. Used on the shard's
+ * loop.
  */
 public final class PendingChanges {
     private final List<Changes> layers = new ArrayList<>(1);
     private int records;
     private long cost;
 
-    /** Counts a record, and what it stands for among the bytes that wait. */
+    /** Counts a record and its share of the uncommitted bytes. */
     public void countRecord(long bytes) {
         records++;
         cost += bytes;
     }
 
-    /** The changes of more of the records, all together or in several layers. */
+    /** Adds the changes of further records as one layer. */
     public void add(Changes changes) {
         layers.add(changes);
     }
@@ -38,7 +39,7 @@ public final class PendingChanges {
         return cost;
     }
 
-    /** All of it, as an entry holds it. */
+    /** Encodes all layers as an entry's payload. */
     public byte[] encode() {
         return ChangeBytes.encode(layers);
     }

@@ -3,15 +3,15 @@ package io.carillon.cluster.replication.raft.group;
 import io.carillon.cluster.FailureTimeout;
 import io.carillon.cluster.replication.SyncPolicy;
 
-/** The settings of a node's Raft groups. The same on all nodes, save for bounds. */
+/** The settings of a node's Raft groups. Apart from the bounds, they are the same on all nodes. */
 public record RaftSettings(
         SyncPolicy sync, Timing timing, Bounds bounds, Retention retention, Comparison comparison) {
 
     /**
-     * @param heartbeatMillis from one sign of life of a leader to the next
-     * @param electionTimeoutMillis without one for so long, followers elect another leader; at
-     *     least twice the heartbeat
-     * @param slowDiskMillis a leader whose disk takes longer for a sync gives the shard away
+     * @param heartbeatMillis the interval between a leader's heartbeats
+     * @param electionTimeoutMillis followers start an election after this long without a heartbeat;
+     *     at least twice the heartbeat interval
+     * @param slowDiskMillis a leader steps down if a disk sync takes longer
      */
     public record Timing(long heartbeatMillis, long electionTimeoutMillis, long slowDiskMillis) {
         public Timing {
@@ -35,12 +35,11 @@ public record RaftSettings(
     }
 
     /**
-     * @param congestedBytes from so many bytes appended and not committed on, on the whole node,
-     *     feeders are to pause
-     * @param uncommittedBytesMax from so many on, records are refused
-     * @param entryBytesMax what a turn appends becomes a new entry after so many bytes
-     * @param heapBytesPerShard of entries that are applied and may still have to be sent; older
-     *     ones are read from the store again
+     * @param congestedBytes the node's uncommitted bytes at which producers should pause
+     * @param uncommittedBytesMax the node's uncommitted bytes at which records are refused
+     * @param entryBytesMax the size at which further records start a new entry
+     * @param heapBytesPerShard the heap for applied entries that followers may still need; older
+     *     ones are read from the store
      */
     public record Bounds(
             long congestedBytes,
@@ -49,13 +48,13 @@ public record RaftSettings(
             long heapBytesPerShard) {}
 
     /**
-     * The limits at which the log is cut, whichever comes first.
+     * The log is compacted when the first of three limits is reached.
      *
-     * @param entriesMax entries since the last cut
-     * @param bytesMax bytes since the last cut
-     * @param ageMillisMax time since the last cut, if anything came
-     * @param partBytes of one message that fills another replica
-     * @param fillBytesPerSecond the most that this node sends to fill other replicas
+     * @param entriesMax entries since the last compaction
+     * @param bytesMax bytes since the last compaction
+     * @param ageMillisMax time since the last compaction, if anything was appended
+     * @param partBytes the size of one part of a snapshot
+     * @param fillBytesPerSecond the rate limit for the snapshots that this node sends
      */
     public record Retention(
             int entriesMax,
@@ -65,20 +64,17 @@ public record RaftSettings(
             long fillBytesPerSecond) {}
 
     /**
-     * The interval and rate for comparing a shard's copies.
+     * The interval and rate of the consistency check between a shard's replicas.
      *
-     * @param everyMillis from one time to the next
-     * @param bytesPerSecond of states that this node reads for it at most
+     * @param everyMillis the interval between checks
+     * @param bytesPerSecond the rate limit for the state that this node reads for them
      */
     public record Comparison(long everyMillis, long bytesPerSecond) {
-        /** Once an hour, with 8 MiB a second. */
+        /** Once an hour, at 8 MiB per second. */
         public static final Comparison USUAL = new Comparison(3_600_000, 8L << 20);
     }
 
-    /**
-     * A heartbeat every 200 ms and elections after a second; pause at 8 MiB, refuse at 64 MiB; cut
-     * the log after 50,000 entries, 64 MiB or ten minutes; fill others with 32 MiB a second.
-     */
+    /** Returns the default settings with the given sync policy. */
     public static RaftSettings of(SyncPolicy sync) {
         return new RaftSettings(
                 sync,

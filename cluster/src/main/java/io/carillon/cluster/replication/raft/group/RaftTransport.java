@@ -4,18 +4,18 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 
 /**
- * Carries frames between the nodes that have a shard. It may lose, delay, repeat and reorder them:
- * what matters is sent again. The other side gives them to {@code RaftLog.received}.
+ * Carries frames between a shard's replicas. It may lose, delay, duplicate and reorder them,
+ * because the replicas retransmit. The receiving side passes them to {@code RaftLog.received}.
  */
 public interface RaftTransport {
 
     /**
-     * Sends the frame, some time or never. Any thread, mostly the shard's loop, once per peer and
-     * turn; must not block. It may wait for {@link #flush}, which comes soon. The frame is the
-     * transport's own.
+     * Sends the frame, best effort, and takes ownership of it. It may be buffered until {@link
+     * #flush}, which follows soon. Must not block. Called on any thread, usually on the shard's
+     * loop once per peer and turn.
      */
     void send(NodeId to, ShardId shard, long generation, byte[] frame);
 
-    /** What was sent so far on this thread may leave; costs nothing if that is nothing. */
+    /** Flushes the frames that this thread has sent. Costs nothing if there are none. */
     default void flush() {}
 }

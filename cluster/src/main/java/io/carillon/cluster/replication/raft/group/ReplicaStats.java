@@ -5,13 +5,13 @@ import io.carillon.cluster.ShardId;
 /**
  * The state of this node's replica of a shard at the last heartbeat.
  *
- * @param term of the generation
- * @param firstIndex of the log's entries; what was before is in the state only
- * @param lastIndex of the log's entries
- * @param commitIndex up to which entries are committed, as far as the replica knows
- * @param appliedIndex up to which entries are in the state
- * @param filling whether the state is being replaced by that of the leader and is none
- * @param comparisons how often all copies were the same, since the replica was opened
+ * @param term the Raft term within the generation
+ * @param firstIndex the first entry in the log; earlier ones exist only as applied state
+ * @param lastIndex the last entry in the log
+ * @param commitIndex the last entry that the replica knows to be committed
+ * @param appliedIndex the last entry that is applied to the state
+ * @param filling whether a snapshot is being installed, so that the replica has no usable state
+ * @param comparisons how many consistency checks found all replicas equal since this one was opened
  */
 public record ReplicaStats(
         ShardId shard,
@@ -31,7 +31,7 @@ public record ReplicaStats(
         FOLLOWER,
         /** Asks for votes. */
         CANDIDATE,
-        /** Nothing any more: the store failed, or the node is stopping. */
+        /** The store failed, or the node is stopping. */
         STOPPED
     }
 }

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Frames of a generation that came before this node had begun it: who leads there asks for votes as
- * soon as it has begun, and again only after an election timeout. Votes are small; larger frames
- * are sent again. For one thread at a time.
+ * Buffers frames that arrive before this node has started their generation. A candidate asks for
+ * votes as soon as it starts, and would ask again only after an election timeout. Only small frames
+ * such as votes are kept; larger ones are retransmitted anyway. Not thread-safe.
  */
 public final class EarlyFrames {
     private static final int COUNT_MAX = 16;
@@ -15,7 +15,7 @@ public final class EarlyFrames {
     private final List<byte[]> frames = new ArrayList<>();
     private long generation;
 
-    /** Keeps the last ones of one generation. */
+    /** Keeps the most recent frames of one generation. */
     public void keep(long ofGeneration, byte[] frame) {
         if (ofGeneration != generation) {
             frames.clear();
@@ -29,7 +29,7 @@ public final class EarlyFrames {
         }
     }
 
-    /** Those of that generation; none is kept any more. */
+    /** Returns the frames of that generation and empties the buffer. */
     public List<byte[]> take(long ofGeneration) {
         List<byte[]> taken = ofGeneration == generation ? List.copyOf(frames) : List.of();
         frames.clear();

@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Decides when the frames of a loop leave: once for all its groups where it has nothing else to do,
- * so that the network's thread is woken once; at once where other tasks would have to be waited
- * for.
+ * Decides when a loop's frames are flushed. An idle loop flushes once for all its groups, which
+ * wakes the network thread only once. A busy loop flushes at once, so that frames don't wait for
+ * its other tasks.
  */
 public final class FrameFlusher {
     private final RaftTransport transport;
@@ -25,7 +25,7 @@ public final class FrameFlusher {
         transport.send(to, shard, generation, frame);
     }
 
-    /** What was sent on this loop leaves soon. */
+    /** Flushes the frames sent on this loop, now or at the end of the turn. */
     public void soon(Loop loop) {
         if (loop.pending() > 0) {
             transport.flush();
@@ -34,7 +34,7 @@ public final class FrameFlusher {
         }
     }
 
-    /** What waits leaves now; nothing if nothing does. On the loop. */
+    /** Flushes now if a flush is pending. Called on the loop. */
     public void leave(Loop loop) {
         if (waiting.remove(loop)) {
             transport.flush();

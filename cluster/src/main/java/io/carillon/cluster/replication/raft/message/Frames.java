@@ -10,13 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The messages of a turn to one peer: a version, a kind, the tag of the voters, the sender's slot,
- * then each message with its length. Written on the shard's loop, read on any thread.
+ * Encodes a turn's messages to one peer as a frame: version, kind, the tag of the replica set, the
+ * sender's slot, then each message with its length. Written on the shard's loop, read on any
+ * thread.
  */
 public final class Frames {
     static final int VERSION = 1;
 
-    /** The kind of these frames; for others see {@link GenerationMessage}. */
+    /**
+     * The kind of a frame with Raft messages. {@link GenerationMessage} defines the other kinds.
+     */
     static final int MESSAGES = 0;
 
     private final int tag;
@@ -24,7 +27,7 @@ public final class Frames {
     private final MessageWriter writer;
     private final MessageReader reader;
 
-    /** A frame that was read. */
+    /** A decoded frame. */
     public record Frame(GroupMember sender, List<Message> messages) {}
 
     public Frames(GroupConfiguration generation, MessageWriter writer, MessageReader reader) {
@@ -50,9 +53,10 @@ public final class Frames {
     }
 
     /**
-     * Reads a frame.
+     * Decodes a frame.
      *
-     * @throws IllegalArgumentException if it is damaged, of another release or of other voters
+     * @throws IllegalArgumentException if it is corrupt, has an unknown version, or belongs to
+     *     another replica set
      */
     public Frame read(byte[] bytes) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
@@ -82,9 +86,9 @@ public final class Frames {
     }
 
     /**
-     * Reads the beginning of a frame of any kind.
+     * Reads the header that all kinds of frames share, and returns the kind.
      *
-     * @throws IllegalArgumentException if it is of another release
+     * @throws IllegalArgumentException if the version is unknown
      */
     static int kind(ByteBuffer in) {
         int version = in.get();

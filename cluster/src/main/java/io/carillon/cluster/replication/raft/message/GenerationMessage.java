@@ -8,20 +8,20 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message about a shard's generations, between nodes with or without a replica; each is a frame
- * of its own.
+ * A message about a shard's generations. Nodes exchange these whether or not they have a replica.
+ * Each has a frame of its own.
  */
 public sealed interface GenerationMessage {
     int ASK = 1;
     int NOTICE = 2;
 
-    /** Asks who has the shard, after a frame of an unknown generation. */
+    /** Asks which generation holds the shard. Sent after a frame of an unknown generation. */
     record Ask() implements GenerationMessage {}
 
     /**
-     * That generation has the shard.
+     * Announces the generation that holds the shard.
      *
-     * @param inForce something was committed in it, so that nobody needs the ones before any more
+     * @param inForce whether it has committed an entry, which makes earlier generations obsolete
      */
     record Notice(GroupConfiguration generation, boolean inForce) implements GenerationMessage {}
 
@@ -38,9 +38,9 @@ public sealed interface GenerationMessage {
     }
 
     /**
-     * The word that the frame holds; null if it holds messages of a group's replicas.
+     * Decodes the frame, or returns null if it contains Raft messages instead.
      *
-     * @throws IllegalArgumentException if it is damaged or of another release
+     * @throws IllegalArgumentException if it is corrupt or has an unknown version
      */
     static @Nullable GenerationMessage read(byte[] frame) {
         ByteBuffer in = ByteBuffer.wrap(frame);

@@ -6,39 +6,39 @@ import io.microraft.model.message.RaftMessage;
 public sealed interface Message {
 
     /**
-     * One of Raft's.
+     * A MicroRaft message.
      *
-     * @param lastLogIndex with a refusal of entries: where the sender's log ends, so that the
-     *     leader need not find it step by step; otherwise 0
+     * @param lastLogIndex if entries are refused, the end of the sender's log, which saves the
+     *     leader from searching for it entry by entry; otherwise 0
      */
     record Raft(RaftMessage message, long lastLogIndex) implements Message {}
 
     /**
-     * A replica asks its leader for the next part of the state.
+     * A replica asks its leader for the next part of a snapshot.
      *
-     * @param transfer the leader's number of the transfer, 0 to begin one
-     * @param part from 0
+     * @param transfer the leader's ID for the transfer, or 0 to start one
+     * @param part the part's number, from 0
      */
     record Fetch(int term, long transfer, int part) implements Message {}
 
     /**
-     * A part of the state.
+     * A part of a snapshot.
      *
-     * @param index of the last entry that the state contains
+     * @param index the last entry that the snapshot contains
      * @param indexTerm that entry's term
      * @param last true if no part follows
-     * @param rows see {@code StateRows}
+     * @param rows encoded by {@code StateRows}
      */
     record Part(
             int term, long transfer, int part, long index, int indexTerm, boolean last, byte[] rows)
             implements Message {}
 
     /**
-     * The leader asks for a digest of the state as it is right behind an entry. Goes alone, as
-     * {@link Digest} does: earlier releases know neither.
+     * The leader asks for a digest of the state immediately after an entry. Like {@link Digest}, it
+     * is sent in a frame of its own, because earlier releases can't decode it.
      */
     record Compare(int term, long index) implements Message {}
 
-    /** The digest of the sender's state right behind an entry. */
+    /** The digest of the sender's state immediately after an entry. */
     record Digest(int term, long index, long digest) implements Message {}
 }

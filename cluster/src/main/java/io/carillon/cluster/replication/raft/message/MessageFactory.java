@@ -20,7 +20,7 @@ import io.microraft.model.message.VoteResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes MicroRaft's messages for one group, whose members never change. Any thread. */
+/** Creates MicroRaft's messages for one group, whose members never change. Thread-safe. */
 public final class MessageFactory {
     public static final RaftModelFactory MODEL = new DefaultRaftModelFactory();
 
@@ -32,12 +32,12 @@ public final class MessageFactory {
         this.members = members;
     }
 
-    /** The id that pairs a request with its answer. */
+    /** The sequence numbers that match a response to its request. */
     public record Ticket(long query, long flow) {
         public static final Ticket NONE = new Ticket(0, 0);
     }
 
-    /** A place in the log: what follows on it follows on that term. */
+    /** A position in the log: an entry's index and term. */
     public record Place(long index, int term) {
         static final Place START = new Place(0, 0);
     }
@@ -62,7 +62,7 @@ public final class MessageFactory {
                 .build();
     }
 
-    /** The same request with other entries, behind another place. */
+    /** Copies a request, replacing its entries and the position that they follow. */
     public AppendEntriesRequest append(
             AppendEntriesRequest like, Place previous, List<LogEntry> entries) {
         return append(
@@ -74,7 +74,7 @@ public final class MessageFactory {
                 entries);
     }
 
-    /** A leader's sign of life, which any log agrees with. */
+    /** Creates a heartbeat. It follows position 0, so that every log accepts it. */
     public AppendEntriesRequest heartbeat(GroupMember sender, int term, Ticket ticket) {
         return append(sender, term, Place.START, 0, ticket, List.of());
     }
@@ -103,9 +103,9 @@ public final class MessageFactory {
     }
 
     /**
-     * A leader's offer to fill a replica; with a chunk, the news that it is filled.
+     * Creates a leader's offer of a snapshot or, with a chunk, the notice that one is installed.
      *
-     * @param cut the last entry of the state
+     * @param cut the last entry that the snapshot contains
      */
     public InstallSnapshotRequest snapshot(
             GroupMember sender, int term, Place cut, Ticket ticket, @Nullable SnapshotChunk chunk) {

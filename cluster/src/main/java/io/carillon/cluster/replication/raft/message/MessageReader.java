@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads the messages of one group that {@link MessageWriter} wrote. Any thread. */
+/** Decodes the messages of one group that {@link MessageWriter} encoded. Thread-safe. */
 public final class MessageReader {
     private final MessageFactory messages;
 
@@ -19,10 +19,10 @@ public final class MessageReader {
     }
 
     /**
-     * The message that the buffer holds.
+     * Decodes one message.
      *
-     * @throws IllegalArgumentException if it holds none
-     * @throws java.nio.BufferUnderflowException if it ends too early
+     * @throws IllegalArgumentException if it is invalid
+     * @throws java.nio.BufferUnderflowException if it is truncated
      */
     Message read(GroupMember sender, ByteBuffer in) {
         int kind = in.get();

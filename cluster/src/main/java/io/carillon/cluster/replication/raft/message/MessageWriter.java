@@ -15,8 +15,7 @@ import io.microraft.model.message.VoteResponse;
 import java.util.List;
 
 /**
- * Writes messages: a kind, a term, then what belongs to the kind. Group and sender stand in the
- * frame.
+ * Encodes messages as kind, term and the kind's fields. The frame identifies the group and sender.
  */
 public final class MessageWriter {
     static final int APPEND = 0;
@@ -37,8 +36,8 @@ public final class MessageWriter {
     private final Entries.PayloadSource payloads;
 
     /**
-     * @param entriesBytesMax one request takes no more entries once it is that large; what it
-     *     leaves out goes with the next
+     * @param entriesBytesMax the size limit for the entries of one request; the rest go with the
+     *     next
      */
     public MessageWriter(int entriesBytesMax, Entries.PayloadSource payloads) {
         this.entriesBytesMax = entriesBytesMax;

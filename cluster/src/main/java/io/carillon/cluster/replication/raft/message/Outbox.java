@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects a group's messages of one turn: one frame per peer. On the shard's loop. */
 public final class Outbox {
-    /** A frame that was larger leaves no room behind. */
+    /** The initial capacity of each frame's buffer. Buffers that have grown are not reused. */
     private static final int FRAME_BYTES = 256;
 
     private final GroupId group;
@@ -43,7 +43,10 @@ public final class Outbox {
         addLazily(to, message);
     }
 
-    /** Adds what may wait for something urgent, or for the next heartbeat. */
+    /**
+     * Adds a message that does not need a flush: it can wait for an urgent one or the next
+     * heartbeat.
+     */
     public void addLazily(GroupMember to, Message message) {
         FieldWriter frame = open[to.number()];
         if (frame == null) {
@@ -54,8 +57,8 @@ public final class Outbox {
     }
 
     /**
-     * Sends a message in a frame of its own: where an older release does not know it, nothing else
-     * is lost.
+     * Sends a message in a frame of its own, so that an older release that can't decode it loses no
+     * other message.
      */
     public void addAlone(GroupMember to, Message message) {
         FieldWriter frame = frames.begin(ownSlot, FRAME_BYTES);
@@ -64,18 +67,18 @@ public final class Outbox {
         departures.soon(loop);
     }
 
-    /** Asks the other which generation has the shard. */
+    /** Asks the other replica which generation holds the shard. */
     public void ask(GroupMember other) {
         send(other.number(), new GenerationMessage.Ask().toFrame());
         departures.soon(loop);
     }
 
-    /** The heartbeat: what was not urgent before is now. */
+    /** Called at each heartbeat, so that lazily added messages are flushed. */
     public void beat() {
         urgent = true;
     }
 
-    /** Gives the turn's frames to the transport. */
+    /** Passes the turn's frames to the transport. */
     public void send() {
         for (int slot = 0; slot < open.length; slot++) {
             FieldWriter frame = open[slot];

@@ -1,4 +1,4 @@
-/** The messages between replicas, and their bytes. */
+/** The messages between replicas, and their encoding. */
 @NullMarked
 package io.carillon.cluster.replication.raft.message;
 

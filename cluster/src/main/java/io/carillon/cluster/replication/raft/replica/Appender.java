@@ -52,7 +52,9 @@ final class Appender<R> {
         this.entryBytesMax = entryBytesMax;
     }
 
-    /** The epoch that this node leads in and its machine knows of, or null. */
+    /**
+     * Returns the epoch in which this node leads, as last reported to the state machine, or null.
+     */
     @Nullable Epoch epoch() {
         return epoch;
     }
@@ -62,11 +64,14 @@ final class Appender<R> {
         paused = null;
     }
 
-    /** Takes no records for a while; with null it does again. The machine hears of both. */
+    /**
+     * Refuses records for the given reason, or accepts them again if it is null. Notifies the state
+     * machine of both.
+     */
     void pause(@Nullable String reason) {
         boolean before = paused != null;
         if (reason != null && !before) {
-            machine.pause(reason); // it may have something left to append
+            machine.pause(reason); // it may still append records in this call
         }
         paused = reason;
         if (reason == null && before) {
@@ -74,10 +79,10 @@ final class Appender<R> {
         }
     }
 
-    /** Ends leading; what is not committed may or may not come to be. */
+    /** Ends the leadership. Uncommitted entries may or may not be committed later. */
     void follow() {
         if (epoch == null) {
-            return; // what is read through belongs to another generation, maybe
+            return; // the overlay may belong to another generation
         }
         epoch = null;
         dropOpen();
@@ -95,11 +100,11 @@ final class Appender<R> {
     }
 
     /**
-     * Takes a record into the turn's entry.
+     * Adds a record to the open entry.
      *
-     * @throws AppendRefused if it is not taken; nothing was changed
-     * @throws RuntimeException if it can't be applied: the leadership has to end, what the turn
-     *     appended goes with it
+     * @throws AppendRefused if it is refused; nothing has changed
+     * @throws RuntimeException if it can't be applied; the open entry is discarded, and the
+     *     leadership has to end
      */
     void append(Epoch fence, R record, boolean leads) throws AppendRefused {
         if (!leads || !fence.equals(epoch)) {
@@ -123,7 +128,7 @@ final class Appender<R> {
         try {
             machine.apply(record, recorded);
         } catch (RuntimeException | Error e) {
-            dropOpen(); // it may hold half of the record
+            dropOpen(); // it may contain half of the record
             paused = "a record of " + group + " can't be applied";
             throw e;
         }
@@ -136,9 +141,9 @@ final class Appender<R> {
     }
 
     /**
-     * Makes an entry of what the turn appended, and gives the log what it takes. What it does not
-     * take now is offered at the end of the next turn, which comes with the next heartbeat at the
-     * latest.
+     * Seals the open entry if no other is uncommitted, and appends as many sealed entries as the
+     * log accepts. The rest are offered again at the end of the next turn, at the latest with the
+     * next heartbeat.
      */
     void replicate(GroupNode node) {
         if (epoch == null || !node.takesEntries()) {
@@ -157,7 +162,7 @@ final class Appender<R> {
         }
     }
 
-    /** Makes readable what was appended so far. */
+    /** Makes the records appended so far visible to reads through the overlay. */
     void flush() {
         PendingChanges pending = open;
         if (pending != null && !recorded.isEmpty()) {
@@ -186,8 +191,8 @@ final class Appender<R> {
     }
 
     /**
-     * An entry of this node is applied and written; returns how many records that commits, 0 if it
-     * no longer leads.
+     * Called when an entry that this node appended has been applied and written. Returns its number
+     * of records, or 0 if the leadership has ended since.
      */
     int applied(Operation.Records records) {
         PendingChanges pending = records.pending();
@@ -203,7 +208,7 @@ final class Appender<R> {
         return pending.records();
     }
 
-    /** True if all that was appended is committed. */
+    /** Returns true if all appended records are committed. */
     boolean isDone() {
         return open == null && sealed.isEmpty() && underWay.isEmpty();
     }

@@ -6,7 +6,7 @@ import io.carillon.cluster.replication.raft.store.DiskSync;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts what the leaders of a node have appended and not committed. Any thread. */
+/** Counts the uncommitted bytes of all shards that this node leads. Thread-safe. */
 public final class Backlog implements DiskSync.Observer {
     private final RaftSettings.Bounds bounds;
     private final LargeWrites largeWrites;

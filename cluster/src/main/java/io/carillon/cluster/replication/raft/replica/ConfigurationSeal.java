@@ -16,11 +16,11 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends a generation in favour of the next: takes no more records, waits until all are committed and
- * those who stay have them, then appends the seal. On the shard's loop.
+ * Ends a generation so that the next can start: refuses new records, waits until all are committed
+ * and the remaining replicas have them, then appends the seal. Used on the shard's loop.
  *
- * <p>Enough of the old voters have to stay and be in sync, so that whoever of them fails behind the
- * seal, another one has the state and the old group can still find out that it is sealed.
+ * <p>Enough of the old voters must remain and be in sync. Then, if one of them fails after the
+ * seal, another has the state, and the old group can still learn that it is sealed.
  */
 final class ConfigurationSeal {
     private final GroupId group;
@@ -56,7 +56,10 @@ final class ConfigurationSeal {
         return result != null;
     }
 
-    /** Begins; {@code done} fails if nothing comes of it, and is left alone otherwise. */
+    /**
+     * Starts sealing. Fails {@code done} if the seal is abandoned, and never completes it
+     * otherwise.
+     */
     void begin(GroupConfiguration wanted, CompletableFuture<Void> done) {
         String refusal = refusal(wanted);
         if (refusal != null) {
@@ -99,7 +102,7 @@ final class ConfigurationSeal {
         return null;
     }
 
-    /** At the end of each turn, and now and then. */
+    /** Called at the end of each turn, which includes each heartbeat. */
     void advance() {
         CompletableFuture<Void> waiting = result;
         GroupConfiguration wanted = next;
@@ -127,7 +130,7 @@ final class ConfigurationSeal {
                 && count(staying(wanted), node.complete()) >= needed(wanted);
     }
 
-    /** The replica has stopped. */
+    /** Called when the replica stops. */
     void stop(String reason) {
         if (result != null) {
             fail(reason);
@@ -147,7 +150,7 @@ final class ConfigurationSeal {
         return Math.min(generation.majority(), wanted.majority());
     }
 
-    /** The slots of this generation whose replicas go on in the next. */
+    /** Returns this generation's members that are also voters in the next. */
     private List<GroupMember> staying(GroupConfiguration wanted) {
         List<GroupMember> slots = new ArrayList<>();
         for (Voter voter : generation.voters()) {

@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the listener who leads a group, each time that changes. On the shard's loop. */
+/** Notifies the listener whenever a group's leader changes. Used on the shard's loop. */
 final class LeaderNotifier {
     private final GroupId group;
     private final GroupConfiguration generation;
@@ -31,9 +31,9 @@ final class LeaderNotifier {
     }
 
     /**
-     * At the end of a turn.
+     * Called at the end of a turn.
      *
-     * @param led the epoch in which the machine leads, or null
+     * @param led the epoch in which the state machine leads, or null
      */
     void turnEnded(@Nullable Epoch led) {
         Told last = told;
@@ -43,7 +43,8 @@ final class LeaderNotifier {
             }
             return;
         }
-        GroupMember member = node.leads() ? null : node.leader(); // its machine does not lead yet
+        GroupMember member =
+                node.leads() ? null : node.leader(); // this node's state machine does not lead yet
         tell(
                 new Told(
                         new Epoch(group.generation(), node.term()),
@@ -52,7 +53,10 @@ final class LeaderNotifier {
                         Set.of()));
     }
 
-    /** Now and then: who is in sync changes with every message, and need not be told as often. */
+    /**
+     * Reports the in-sync followers. Called periodically, because they can change with every
+     * message.
+     */
     void refresh(@Nullable Epoch led) {
         if (led != null) {
             tell(leads(led));

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells a shard's state machine about its group: that it leads or follows, and what is committed.
- * The group may have got further; the machine, and then the listener, hear of it when a turn ends.
- * On the shard's loop.
+ * Notifies a shard's state machine of leadership changes and commits. The state machine, and then
+ * the listener, are notified only at the end of a turn, so the Raft group may be ahead of them.
+ * Used on the shard's loop.
  */
 final class Leadership<R> {
     private static final Logger LOG =
@@ -51,13 +51,15 @@ final class Leadership<R> {
         appender.append(fence, record, isHeld());
     }
 
-    /** Whether the machine leads, and rightly so. */
+    /**
+     * Returns true if the state machine leads and this node is still the Raft leader in that term.
+     */
     private boolean isHeld() {
         Epoch epoch = appender.epoch();
         return epoch != null && node.leads() && node.term() == epoch.term();
     }
 
-    /** Tells what has come about. */
+    /** Reports the turn's commits and leadership changes. */
     void turnEnded() {
         int committed = 0;
         Operation.Records own;
@@ -89,13 +91,13 @@ final class Leadership<R> {
         }
     }
 
-    /** Now and then. */
+    /** Called at each heartbeat. */
     void tick() {
         news.refresh(appender.epoch());
         send.tick();
     }
 
-    /** Leads, and all that was committed before is applied. */
+    /** Returns true if this node leads and has applied all entries of earlier terms. */
     private boolean hasBegunTerm() {
         return node.leads() && node.termOf(applier.newTermIndex()) == node.term();
     }
@@ -106,7 +108,7 @@ final class Leadership<R> {
         machine.follow(reason);
     }
 
-    /** Leads no longer, though it could: its machine can't go on as it is. */
+    /** Steps down voluntarily, because the state machine can't continue. */
     void resign(String reason) {
         if (appender.epoch() != null) {
             node.stepDown();
@@ -114,7 +116,10 @@ final class Leadership<R> {
         }
     }
 
-    /** The replica has stopped; behind a seal the machine is the next generation's. */
+    /**
+     * Called when the replica stops. After a seal, the state machine belongs to the next generation
+     * and is not notified.
+     */
     void stop(String reason) {
         appender.follow();
         send.endAll();
@@ -124,7 +129,7 @@ final class Leadership<R> {
         }
     }
 
-    /** The replica has stopped, and another one has the machine. */
+    /** Called when the replica stops and another replica has taken over its state machine. */
     void abandon() {
         isOver = true;
         appender.follow();

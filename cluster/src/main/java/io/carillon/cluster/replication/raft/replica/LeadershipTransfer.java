@@ -10,9 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a shard's leadership to another replica: takes no more records, waits until all are
- * committed, lets the other be elected, and goes on itself if that does not come to be. On the
- * shard's loop.
+ * Transfers a shard's leadership: refuses new records, waits until all are committed, and has the
+ * target start an election. If that fails, this node remains the leader. Used on the shard's loop.
  */
 final class LeadershipTransfer {
     private final GroupId group;
@@ -66,7 +65,7 @@ final class LeadershipTransfer {
         }
     }
 
-    /** At the end of each turn, and now and then. */
+    /** Called at the end of each turn, which includes each heartbeat. */
     void advance() {
         CompletableFuture<Void> waiting = result;
         GroupMember to = target;
@@ -96,7 +95,7 @@ final class LeadershipTransfer {
         }
     }
 
-    /** The replica has stopped. */
+    /** Called when the replica stops. */
     void stop(String reason) {
         CompletableFuture<Void> waiting = result;
         if (waiting != null) {

@@ -26,8 +26,9 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings what other replicas say to MicroRaft, around what its release 0.7 gets wrong. Each way
- * around has its reason beside it; the simulator fails without it. On the shard's loop.
+ * Passes other replicas' messages to MicroRaft, working around bugs of its release 0.7. Each
+ * workaround has its reason beside it, and the simulator fails without it. Used on the shard's
+ * loop.
  */
 final class MessageReceiver {
     private final GroupNode node;
@@ -40,8 +41,8 @@ final class MessageReceiver {
     private final IntConsumer isVoid;
 
     /**
-     * @param isVoid told, with the leader's term, that the state is of another history than the log
-     *     of who leads; nothing more is to be taken then
+     * @param isVoid called with the leader's term if this replica's state has diverged from the
+     *     leader's log; no further messages may be passed in then
      */
     MessageReceiver(
             GroupNode node,
@@ -69,8 +70,8 @@ final class MessageReceiver {
         } else if (message instanceof InstallSnapshotRequest offer) {
             takeOffer(offer);
         } else if (message instanceof AppendEntriesSuccessResponse answer) {
-            // One of an earlier term of this leader's is about another log; only newer terms are
-            // looked at.
+            // A response from an earlier term refers to a different log. MicroRaft checks only for
+            // newer terms.
             if (answer.getTerm() >= node.term()) {
                 node.progressed(answer);
                 node.handle(answer);
@@ -80,8 +81,8 @@ final class MessageReceiver {
                 node.handle(stepBack(refusal, raft.lastLogIndex()));
             }
         } else if (message instanceof PreVoteResponse vote) {
-            // A refusal with a higher term is ignored, so that the longer log, if its term is
-            // lower, could never win.
+            // MicroRaft ignores the higher term of a refusal, so a replica with a longer log but a
+            // lower term could never win.
             if (!vote.isGranted() && vote.getTerm() > node.term() + 1 && node.follows()) {
                 node.adoptTerm(vote.getTerm());
             }
@@ -93,7 +94,7 @@ final class MessageReceiver {
 
     private void takeEntries(AppendEntriesRequest request) {
         if (request.getTerm() < node.term()) {
-            node.handle(request); // which refuses it
+            node.handle(request); // MicroRaft refuses it
         } else if (install.isOpen()) {
             node.handle(heartbeat(request, ticketOf(request)));
             install.want((GroupMember) request.getSender());
@@ -110,8 +111,9 @@ final class MessageReceiver {
     }
 
     /**
-     * If the leader has committed more, MicroRaft takes the end of its request for the commit
-     * index, even if that is less than before.
+     * Returns true if the request would lower the commit index. If the leader has committed more
+     * than it sends, MicroRaft sets the commit index to the request's last entry, even if that is
+     * lower than before.
      */
     private boolean wouldUncommit(AppendEntriesRequest request) {
         long end = request.getPreviousLogIndex() + request.getLogEntries().size();
@@ -119,10 +121,10 @@ final class MessageReceiver {
     }
 
     /**
-     * Whether the leader has other entries than those that are applied here. These were committed,
-     * so that can't be unless disks have lost what they had: hosts were restored from snapshots, or
-     * had no power while not every entry was synced. MicroRaft would cut its log, and skip what
-     * comes in place of what it has applied.
+     * Returns true if the leader's entries differ from those applied here. Applied entries were
+     * committed, so this happens only if disks lost data: hosts were restored from snapshots, or
+     * lost power while not every entry was synced. MicroRaft would truncate its log and never apply
+     * the replacements.
      */
     private boolean isOfAnotherHistory(AppendEntriesRequest request) {
         if (isForeign(request.getPreviousLogIndex(), request.getPreviousLogTerm())) {
@@ -139,7 +141,10 @@ final class MessageReceiver {
         return false;
     }
 
-    /** Terms never fall along a log: one above that of the cut can't stand before it. */
+    /**
+     * Returns true if the entry conflicts with an applied one. For a compacted entry, only one
+     * thing is known: terms never decrease, so its term can't exceed that of the compaction point.
+     */
     private boolean isForeign(long index, int term) {
         if (index <= GroupRows.FIRST_INDEX || index > applier.applied() || applier.next() != null) {
             return false;
@@ -150,9 +155,9 @@ final class MessageReceiver {
     }
 
     /**
-     * A follower does not find the entry at its own cut any more, nor those before, and would
-     * refuse for ever what follows on it. All that is cut off is committed, so the leader has it,
-     * too: what follows is compared from the cut on.
+     * Handles entries that follow a compacted one. MicroRaft can't find an entry at or before its
+     * compaction point, and would refuse such a request forever. Compacted entries were committed,
+     * so the leader has them too, and the logs are compared from the compaction point on.
      */
     private void takeCurrent(AppendEntriesRequest request) {
         RaftLog log = node.log();
@@ -173,7 +178,7 @@ final class MessageReceiver {
             node.handle(heartbeat(request, ticketOf(request)));
             long asked =
                     Math.max(previous + request.getLogEntries().size(), request.getCommitIndex());
-            answerHas(request, Math.min(asked, cut)); // more than that the leader may not have
+            answerHas(request, Math.min(asked, cut)); // the leader may have no more than that
             return;
         }
         int cutTerm = node.termOf(cut);
@@ -181,7 +186,7 @@ final class MessageReceiver {
         if (own == null) {
             node.handle(messages.append(request, new Place(cut, cutTerm), behindCut));
         } else if (own.getTerm() == behindCut.getFirst().getTerm()) {
-            // The same entry: it is what the others follow on.
+            // The entries match, so the rest follow this one.
             List<LogEntry> rest = behindCut.subList(1, behindCut.size());
             node.handle(messages.append(request, new Place(cut + 1, own.getTerm()), rest));
         } else {
@@ -193,7 +198,10 @@ final class MessageReceiver {
         }
     }
 
-    /** The leader can't serve this replica from its log. */
+    /**
+     * Handles a snapshot offer, which the leader sends when its log no longer has the entries that
+     * this replica needs.
+     */
     private void takeOffer(InstallSnapshotRequest offer) {
         Ticket ticket =
                 new Ticket(offer.getQuerySequenceNumber(), offer.getFlowControlSequenceNumber());
@@ -215,7 +223,10 @@ final class MessageReceiver {
         }
     }
 
-    /** What is left of a request that can't be taken: the leader lives. */
+    /**
+     * Reduces a request that can't be accepted to a heartbeat, so that this replica starts no
+     * election.
+     */
     private RaftMessage heartbeat(RaftMessage request, Ticket ticket) {
         return messages.heartbeat((GroupMember) request.getSender(), request.getTerm(), ticket);
     }
@@ -233,8 +244,8 @@ final class MessageReceiver {
     }
 
     /**
-     * A follower that is behind says where its log ends. Going back to there at once saves a round
-     * trip for each entry that it lacks.
+     * Moves the follower's next index straight to the end of its log, which the refusal reports.
+     * That saves one round trip for each missing entry.
      */
     private RaftMessage stepBack(AppendEntriesFailureResponse refusal, long lastLogIndex) {
         LeaderState leader = node.state().leaderState();
@@ -245,10 +256,11 @@ final class MessageReceiver {
                 || refusal.getExpectedNextIndex() != follower.nextIndex()) {
             return refusal;
         }
-        // MicroRaft would not go back behind what was acknowledged. But a disk may have lost that,
-        // and have an earlier leader's entries in its place: no part of the log is known to match.
+        // MicroRaft never goes back before an acknowledged entry. But the follower's disk may have
+        // lost it and hold an earlier leader's entries instead, so no part of the log is known to
+        // match.
         follower.matchIndex(0);
-        long next = lastLogIndex + 2; // one is taken off
+        long next = lastLogIndex + 2; // MicroRaft subtracts one
         if (next >= follower.nextIndex()) {
             return refusal;
         }

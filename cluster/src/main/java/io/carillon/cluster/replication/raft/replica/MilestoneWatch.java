@@ -12,7 +12,9 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sees a group reach its milestones, and tells so once. On the shard's loop. */
+/**
+ * Reports each of a group's {@link Milestones} once, when it is reached. Used on the shard's loop.
+ */
 final class MilestoneWatch {
     private static final Logger LOG =
             LoggerFactory.getLogger("io.carillon.cluster.replication.raft");
@@ -23,7 +25,7 @@ final class MilestoneWatch {
     private final Applier applier;
     private final WriteGate gate;
 
-    /** Who knows that the group is sealed, of those that this node leads. */
+    /** The followers that this leader has told that the seal is committed. */
     private final Set<GroupMember> told = new HashSet<>();
 
     private boolean isSealed;
@@ -39,12 +41,12 @@ final class MilestoneWatch {
         this.isSealed = applier.next() != null;
     }
 
-    /** Whether something was committed in the group, as far as this replica knows. */
+    /** Returns true if this replica knows that the group has committed an entry. */
     boolean isInForce() {
         return isInForce;
     }
 
-    /** All of the turn is written. */
+    /** Called after the turn's batch is written. */
     void turnEnded() {
         GroupConfiguration next = applier.next();
         if (next != null && !isSealed) {
@@ -57,7 +59,7 @@ final class MilestoneWatch {
             gate.whenDurable(() -> milestones.sealed(next));
         }
         if (isSealed) {
-            node.tellCommitted(told); // those who go on wait for it
+            node.tellCommitted(told); // the remaining replicas wait for this
         }
         long known = Math.max(node.commitIndex(), applier.applied());
         if (!isInForce && known > GroupRows.FIRST_INDEX) {

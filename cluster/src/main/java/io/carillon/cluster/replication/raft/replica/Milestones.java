@@ -6,20 +6,20 @@ import io.carillon.cluster.replication.raft.group.GroupConfiguration;
 /** Events that happen once in the life of a group. On the shard's loop. */
 public interface Milestones {
 
-    /** No record of it will be applied any more, and that is on the disk. */
+    /** The group is sealed, durably: none of its records will be applied any more. */
     void sealed(GroupConfiguration next);
 
-    /** Something was committed in it, so that nobody needs the generations before. */
+    /** The group has committed an entry, so earlier generations are obsolete. */
     void inForce();
 
     /**
-     * This replica's state is not what the group has agreed on.
+     * This replica's state has diverged from the group's.
      *
-     * @param why a sentence for people
-     * @param leaderTerm that of the leader from whom it is known
+     * @param why the explanation for the log
+     * @param leaderTerm the term of the leader that revealed the divergence
      */
     void isVoid(String why, int leaderTerm);
 
-    /** A replica asks to be filled, but the state is the next generation's already. */
+    /** A replica asks for a snapshot, but the state already belongs to the next generation. */
     void cannotFill(NodeId asking);
 }

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The periodic work of a replica, at each heartbeat: cuts its log, gives the shard away if the disk
- * hangs, says where it stands. On the shard's loop.
+ * A replica's work at each heartbeat: compacts its log, steps down if the disk hangs, and updates
+ * its statistics. Used on the shard's loop.
  */
 final class ReplicaMaintenance {
     private static final Logger LOG =
@@ -69,7 +69,9 @@ final class ReplicaMaintenance {
         this.clock = clock;
         this.compaction = new CompactionSchedule(settings.retention(), clock.millis());
         this.compareAtMillis =
-                clock.millis() + random.nextLong(settings.comparison().everyMillis()); // one by one
+                clock.millis()
+                        + random.nextLong(
+                                settings.comparison().everyMillis()); // staggers the shards' checks
         this.stats = read(false);
     }
 
@@ -90,12 +92,15 @@ final class ReplicaMaintenance {
         stats = read(true);
     }
 
-    /** Where the replica stood at the last heartbeat. Any thread. */
+    /** Returns the replica's statistics at the last heartbeat. Thread-safe. */
     ReplicaStats stats() {
         return stats;
     }
 
-    /** The others have quicker disks, maybe; this one answers late, and may be gone altogether. */
+    /**
+     * Steps down if a sync takes too long. This disk may be failing, and other nodes' may be
+     * faster.
+     */
     private void giveAwayIfDiskIsSlow() {
         long waiting = gate.waitingMillis();
         if (waiting <= lastWaitingMillis || lastWaitingMillis == 0) {
@@ -116,7 +121,7 @@ final class ReplicaMaintenance {
         }
     }
 
-    /** Whether it is time to compare the copies of the shard, which this node leads. */
+    /** Returns true if this node leads the shard and a consistency check is due. */
     boolean comparesNow() {
         long now = clock.millis();
         if (now < compareAtMillis) {
@@ -126,7 +131,7 @@ final class ReplicaMaintenance {
         return node.leads() && !isAlone && applier.next() == null;
     }
 
-    /** All copies of the shard are the same. */
+    /** Counts a consistency check that found all replicas equal. */
     void agreed() {
         comparisons++;
     }

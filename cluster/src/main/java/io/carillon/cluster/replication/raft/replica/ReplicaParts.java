@@ -75,16 +75,17 @@ public record ReplicaParts<R>(
 
     private static final long MILLIS_PER_SECOND = 1_000;
 
-    /** Messages that wait for the disk; beyond it the oldest is dropped. */
+    /** The limit for messages that wait for a disk sync. Beyond it, the oldest is dropped. */
     private static final int HELD_MAX = 4_096;
 
-    /** Makes the parts of a replica that wants to be told. */
+    /** Creates the parts of a replica, given the replica's callbacks. */
     public interface Maker<R> {
 
         /**
-         * @param touched something may change in this turn
-         * @param broken an entry can't be applied
-         * @param isVoid what was applied is not in the log of who leads in that term
+         * @param touched called when something may change in this turn
+         * @param broken called when an entry can't be applied
+         * @param isVoid called with the leader's term when applied entries are not in the leader's
+         *     log
          */
         ReplicaParts<R> make(
                 Runnable touched, Consumer<RuntimeException> broken, IntConsumer isVoid);
@@ -106,7 +107,7 @@ public record ReplicaParts<R>(
             boolean holdsBack) {}
 
     /**
-     * @param stored what the store has of the group, or null
+     * @param stored the group's stored state, or null if it has none
      */
     public static <R> ReplicaParts<R> make(
             Shared shared,

@@ -22,11 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's copy of a shard. On the shard's loop.
+ * This node's replica of a shard. Used on the shard's loop.
  *
- * <p>In a turn messages, timers and records are taken as they come; they change the node of the
- * group and fill one batch. When the turn ends, its records become an entry, the batch is written,
- * one frame per peer leaves, and the machine hears what is committed and who leads.
+ * <p>During a turn, messages, timers and records are handled as they arrive. They update the Raft
+ * node and add to one write batch. At the end of the turn, its records become an entry, the batch
+ * is written, one frame is sent to each peer, and the state machine learns of commits and
+ * leadership changes.
  */
 public final class ShardReplica<R> {
     private static final Logger LOG =
@@ -70,15 +71,16 @@ public final class ShardReplica<R> {
         return generation;
     }
 
-    /** Whether something was committed in the group, as far as this replica knows. */
+    /** Returns true if this replica knows that the group has committed an entry. */
     public boolean isInForce() {
         return watch.isInForce();
     }
 
     /**
-     * Joins its group.
+     * Joins the group.
      *
-     * @param timeouts how many election timeouts others have to stand for election first
+     * @param timeouts how many election timeouts to wait, so that other replicas can stand for
+     *     election first
      */
     public void start(int timeouts) {
         parts.node().start(timeouts);
@@ -101,7 +103,7 @@ public final class ShardReplica<R> {
         touched();
     }
 
-    /** Makes readable what was appended so far, before the turn ends. */
+    /** Makes the records appended so far visible to reads before the turn ends. */
     public void flush() {
         parts.appender().flush();
     }
@@ -116,7 +118,7 @@ public final class ShardReplica<R> {
         touched();
     }
 
-    /** Ends this generation; the result fails if that does not come to be. */
+    /** Seals this generation. The result fails if the seal is abandoned. */
     public void seal(GroupConfiguration next, CompletableFuture<Void> result) {
         if (parts.handover().isUnderWay()) {
             result.completeExceptionally(
@@ -127,36 +129,39 @@ public final class ShardReplica<R> {
         touched();
     }
 
-    /** Others have sealed the group, and this replica has no state to go on from. */
+    /**
+     * Records that other replicas have sealed the group while this one has no state to continue
+     * from.
+     */
     public void sealWithoutState(GroupConfiguration next) {
         parts.applier().sealWithoutState(next);
         touched();
     }
 
-    /** Whether it needs another's state to get on. */
+    /** Returns true if this replica needs a snapshot to make progress. */
     public boolean isBeingFilled() {
         return !stopped && parts.install().isUnderWay();
     }
 
-    /** Who leads, this node maybe, as far as is known. */
+    /** Returns the known leader, which may be this node, or null. */
     public @Nullable Voter leader() {
         GroupNode node = parts.node();
         GroupMember member = stopped ? null : node.leads() ? node.self() : node.leader();
         return member == null ? null : generation.voters().get(member.number());
     }
 
-    /** Whether some replica leads, this one maybe. */
+    /** Returns true if this replica is the leader or hears from one. */
     public boolean hearsLeader() {
         return !stopped && parts.node().hearsLeader();
     }
 
-    /** Drops what the store has of generations before; with what this turn writes. */
+    /** Deletes the stored rows of earlier generations, in this turn's batch. */
     public void forgetEarlier() {
         parts.rows().deleteEarlier();
         touched();
     }
 
-    /** A frame that another replica sent. */
+    /** Handles a frame from another replica. */
     public void received(byte[] bytes) {
         if (stopped) {
             return;
@@ -224,9 +229,9 @@ public final class ShardReplica<R> {
                 } else if (parts.node().leads()
                         && fetch.term() == parts.node().term()
                         && index > 0) {
-                    // Also before it has committed anything: it may need the replica for that.
+                    // Serve it even before this leader's first commit, which may need that replica.
                     parts.node().lacksState(sender);
-                    write(); // so that all that is applied is in the store
+                    write(); // so that the store has everything that is applied
                     parts.send().fetch(sender, fetch, index, parts.node().termOf(index));
                     parts.catchUp().fetched(sender, parts.send().progress(sender));
                 }
@@ -245,7 +250,7 @@ public final class ShardReplica<R> {
         }
     }
 
-    /** Something may have changed: this turn gets an end. */
+    /** Schedules {@link #endTurn}, because something may have changed. */
     private void touched() {
         if (!inTurn && !stopped) {
             inTurn = true;
@@ -262,12 +267,12 @@ public final class ShardReplica<R> {
             parts.appender().replicate(parts.node());
         }
         if (!write()) {
-            return; // all are told
+            return; // the failure is reported to all groups
         }
         GroupNode.Flush flush = parts.node().nextFlush();
         if (flush != null) {
             parts.gate().whenDurable(() -> parts.node().flushed(flush));
-            write(); // if that was now, it may have committed something
+            write(); // the callback may have run at once and committed entries
         }
         parts.outbox().send();
         try {
@@ -329,14 +334,16 @@ public final class ShardReplica<R> {
         }
     }
 
-    /** The state is not what the others have: nothing is taken, voted or served from it. */
+    /**
+     * Stops a replica whose state has diverged, so that it accepts, votes on and serves nothing.
+     */
     private void isVoid(String why, int leaderTerm) {
         parts.diverged().increment();
         stop(group + " is being rebuilt on this node");
         loop.executeUrgent(() -> milestones.isVoid(why, leaderTerm));
     }
 
-    /** This replica, as the comparison with the others sees it. */
+    /** Connects this replica to the consistency check. */
     private final class ComparedState implements ConsistencyCheck.Listener {
         @Override
         public void digest(long index, LongConsumer done) {
@@ -385,7 +392,9 @@ public final class ShardReplica<R> {
         }
     }
 
-    /** What is committed can't be written: this copy is of no use any more, the others go on. */
+    /**
+     * Stops this replica because a committed entry can't be applied. The other replicas continue.
+     */
     private void broken(RuntimeException cause) {
         String reason =
                 group
@@ -394,11 +403,11 @@ public final class ShardReplica<R> {
                         + "; if other nodes run a newer release, upgrade this one; otherwise move its data directory"
                         + " aside so that its replicas are rebuilt";
         LOG.error("{}", reason, cause);
-        halt(); // the batch may hold half of it
+        halt(); // the batch may contain half of the entry
         loop.executeUrgent(() -> tellStopped(reason));
     }
 
-    /** Ends all, once: nothing is sent, written or taken any more. */
+    /** Stops the replica: it sends, writes and accepts nothing more. Idempotent. */
     public void stop(String reason) {
         if (!stopped) {
             halt();
@@ -406,7 +415,10 @@ public final class ShardReplica<R> {
         }
     }
 
-    /** Ends all of a group that another one has taken over from: its machine is that one's. */
+    /**
+     * Stops the replica without notifying the state machine, which a later generation has taken
+     * over.
+     */
     public void abandon() {
         if (!stopped) {
             halt();
@@ -414,7 +426,7 @@ public final class ShardReplica<R> {
         }
     }
 
-    /** Writes what the turn changed. */
+    /** Writes the turn's changes. */
     public void finish() {
         if (!stopped) {
             write();
@@ -435,7 +447,7 @@ public final class ShardReplica<R> {
         parts.leadership().stop(reason);
     }
 
-    /** Where the replica stands, for people. */
+    /** Describes the replica's state for diagnostics. */
     public String status() {
         GroupNode node = parts.node();
         return "%s in term %d: log %d..%d, committed %d, applied %d%s"
@@ -449,7 +461,7 @@ public final class ShardReplica<R> {
                         stopped ? ", stopped" : "");
     }
 
-    /** The same in numbers, as it was at the last heartbeat. Any thread. */
+    /** Returns the replica's statistics at the last heartbeat. Thread-safe. */
     public ReplicaStats stats() {
         return parts.upkeep().stats();
     }

@@ -1,4 +1,4 @@
-/** One replica of a shard in one generation: appending, leading and handing over. */
+/** One replica of a shard in one generation: appending, leading and transferring leadership. */
 @NullMarked
 package io.carillon.cluster.replication.raft.replica;
 

@@ -2,7 +2,7 @@ package io.carillon.cluster.replication.raft.snapshot;
 
 import java.time.InstantSource;
 
-/** Shares out so many bytes a second, and so many transfers at a time. Any thread. */
+/** Limits bytes per second and concurrent transfers. Thread-safe. */
 public final class Bandwidth {
     private static final int TRANSFERS_MAX = 4;
     private static final long MILLIS_PER_SECOND = 1_000;
@@ -19,7 +19,7 @@ public final class Bandwidth {
         this.bytesPerSecond = Math.max(1, bytesPerSecond);
     }
 
-    /** Takes so many bytes; returns in how many milliseconds they may be sent. */
+    /** Reserves bytes, and returns the delay after which they may be sent. */
     synchronized long delayMillis(long bytes) {
         bytesTaken += bytes;
         long now = clock.millis();
@@ -28,7 +28,7 @@ public final class Bandwidth {
         return start - now;
     }
 
-    /** True if another transfer may begin; it has to be ended. */
+    /** Returns true if another transfer may begin. The caller must then call {@link #end}. */
     synchronized boolean begin() {
         if (transfers == TRANSFERS_MAX) {
             return false;
@@ -38,12 +38,12 @@ public final class Bandwidth {
         return true;
     }
 
-    /** How many transfers have begun. */
+    /** Returns the total number of transfers begun. */
     public long begun() {
         return begun;
     }
 
-    /** How many bytes were shared out. */
+    /** Returns the total number of bytes reserved. */
     public long bytesTaken() {
         return bytesTaken;
     }

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 
 /**
- * Finds a copy of a shard that differs, whatever made it differ. Now and then the leader names an
- * entry; each replica makes a digest of its state as it is right behind that one, and tells it to
- * all others. Who differs from a majority knows by itself that its copy is the wrong one. On the
- * shard's loop.
+ * Detects a replica that has diverged, whatever the cause. Periodically the leader names an entry.
+ * Each replica computes a digest of its state immediately after that entry and sends it to all
+ * others. A replica whose digest differs from the quorum's concludes that it is the wrong one. Used
+ * on the shard's loop.
  */
 public final class ConsistencyCheck {
     private final GroupConfiguration generation;
@@ -29,16 +29,18 @@ public final class ConsistencyCheck {
     /** The replica's side of the check. */
     public interface Listener {
 
-        /** Makes a digest of the state behind that entry, unless the replica is further already. */
+        /**
+         * Computes a digest of the state after that entry, unless a later entry is already applied.
+         */
         void digest(long index, LongConsumer done);
 
-        /** All copies are the same. */
+        /** All replicas are equal. */
         void agreed();
 
-        /** Copies differ, and no majority has the same. */
+        /** Replicas differ, and no quorum agrees. */
         void undecided();
 
-        /** This copy is not what a majority has. */
+        /** This replica differs from the quorum. */
         void differs(long index);
     }
 
@@ -50,23 +52,23 @@ public final class ConsistencyCheck {
         this.listener = listener;
     }
 
-    /** The leader has all copies compared. */
+    /** Starts a check. Called on the leader. */
     public void begin() {
-        // No replica has applied more yet: the others hear of this before they hear that the entry
-        // is committed.
+        // No replica has applied a later entry: the others get this request before they learn that
+        // one is committed.
         long last = node.lastIndex();
         tellOthers(new Message.Compare(node.term(), last));
         compare(last);
     }
 
-    /** The leader names an entry. */
+    /** Handles the leader's request for a digest. */
     public void take(Message.Compare compare) {
         if (compare.term() == node.term()) {
             compare(compare.index());
         }
     }
 
-    /** Another replica has its digest. */
+    /** Handles another replica's digest. */
     public void take(GroupMember sender, Message.Digest digest) {
         put(sender, digest.index(), digest.digest());
     }
@@ -88,7 +90,7 @@ public final class ConsistencyCheck {
             index = at;
             digests.clear();
         }
-        // While no entry comes, the next comparison is at the same one, and replaces the digests.
+        // If nothing is appended, the next check uses the same entry and replaces the digests.
         boolean isNews = digests.put(member, digest) == null || member.equals(node.self());
         Long own = digests.get(node.self());
         if (own != null) {

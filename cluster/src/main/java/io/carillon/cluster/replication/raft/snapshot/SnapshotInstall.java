@@ -17,13 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A replica's side of being filled: asks its leader for part after part, and replaces its state by
- * them. On the shard's loop.
+ * The receiving side of a snapshot transfer: requests each part from the leader and replaces the
+ * replica's state. Used on the shard's loop.
  *
- * <p>With the first part the old state goes, and a mark says so. With the last one the mark, the
- * log's cut and the rest of the state are written in one batch. So a replica that stops in between
- * knows it, takes no entries, and begins again with whoever leads then. It does not stand for
- * election meanwhile.
+ * <p>The first part deletes the old state and writes a marker. The last part is written in one
+ * batch with the marker's removal and the log's new compaction point. So a replica that stops in
+ * between finds the marker, accepts no entries, does not stand for election, and starts again with
+ * the current leader.
  */
 public final class SnapshotInstall {
     private static final Logger LOG =
@@ -40,7 +40,7 @@ public final class SnapshotInstall {
     private final long patienceMillis;
     private @Nullable GroupMember source;
 
-    /** A transfer ends with its leader's term: the next one may give its number to another. */
+    /** A transfer ends with its leader's term, because the next leader may reuse its ID. */
     private int sourceTerm;
 
     private long transfer;
@@ -49,7 +49,7 @@ public final class SnapshotInstall {
     private long completed;
 
     /**
-     * @param patienceMillis after so long without an answer a part is asked for again
+     * @param patienceMillis the time without a response after which a part is requested again
      */
     public SnapshotInstall(
             GroupId group,
@@ -72,22 +72,22 @@ public final class SnapshotInstall {
         this.patienceMillis = patienceMillis;
     }
 
-    /** True while there is no state: no entry may be taken. */
+    /** Returns true while the replica has no state, and so must not accept entries. */
     public boolean isOpen() {
         return applier.isInstalling();
     }
 
-    /** True while the log of no leader reaches back to where this replica is. */
+    /** Returns true while a snapshot is being installed or has recently been requested. */
     public boolean isUnderWay() {
         return isOpen() || (source != null && clock.millis() - askedAtMillis < 2 * patienceMillis);
     }
 
-    /** Installations that came to their end. */
+    /** Returns the number of snapshots installed. */
     public long completed() {
         return completed;
     }
 
-    /** Asks the leader for the state, unless that is under way. */
+    /** Asks the leader for a snapshot, unless a request is already in flight. */
     public void want(GroupMember leader) {
         if (!leader.equals(source) || sourceTerm != node.term()) {
             source = leader;
@@ -98,13 +98,13 @@ public final class SnapshotInstall {
         }
     }
 
-    /** The leader, or who was it lately, sends a part. */
+    /** Handles a part from the current or a recent leader. */
     public void take(GroupMember from, Message.Part part) {
         if (part.term() < node.term() || part.term() != sourceTerm || !from.equals(source)) {
             return;
         }
         if (applier.next() != null) {
-            return; // the state is the next generation's by now
+            return; // the state now belongs to the next generation
         }
         if (part.part() == 0 && part.transfer() != transfer) {
             if (!isNeeded(part)) {
@@ -135,12 +135,13 @@ public final class SnapshotInstall {
     }
 
     /**
-     * Whether the replica really lacks the entry. If it has it, its log is as good as the leader's
-     * up to there, and it might lead itself: it must not lose its state then.
+     * Returns true if the replica really lacks the snapshot's last entry. If it has that entry, its
+     * log matches the leader's up to there and it could become the leader, so it must keep its
+     * state.
      */
     private boolean isNeeded(Message.Part part) {
         if (part.index() < node.commitIndex()) {
-            return false; // the leader is not that far yet: later
+            return false; // the leader has not applied that much yet
         }
         return isOpen()
                 || (applier.applied() < part.index()
@@ -155,11 +156,14 @@ public final class SnapshotInstall {
         skip(from, part.term(), new MessageFactory.Place(part.index(), part.indexTerm()));
     }
 
-    /** The log goes on behind the place; the state has all before, or is of no use any more. */
+    /**
+     * Continues the log after the given position. The state contains all earlier entries, or is no
+     * longer needed.
+     */
     public void skip(GroupMember leader, int term, MessageFactory.Place cut) {
         applier.installed(cut.index());
         if (cut.index() > node.commitIndex()) {
-            // MicroRaft cuts its log there.
+            // MicroRaft compacts its log up to there.
             node.handle(
                     messages.snapshot(
                             leader, term, cut, MessageFactory.Ticket.NONE, messages.chunk(cut)));

@@ -15,14 +15,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's side of filling a replica that missed too much: the shard's state as it is when the
- * transfer begins, in parts, each when it is asked for. On the shard's loop.
+ * The sending side of a snapshot transfer, for a replica that is too far behind. It sends the
+ * shard's state as of the start of the transfer, one part per request. Used on the shard's loop.
  *
- * <p>Nothing is prepared and nothing copied beforehand: the store's cursors keep the state as it
- * was. At most one transfer per replica, and few on a node.
+ * <p>Nothing is copied in advance, because the store's cursors see a fixed state. There is at most
+ * one transfer per replica, and only a few per node.
  */
 public final class SnapshotSend {
-    /** A transfer that nobody goes on with is given up after so many milliseconds. */
+    /** A transfer is abandoned after this long without a request. */
     static final long IDLE_MILLIS_MAX = 10_000;
 
     private static final long FRESH_MILLIS = 1_000;
@@ -38,7 +38,7 @@ public final class SnapshotSend {
     private final Map<GroupMember, Transfer> transfers = new HashMap<>();
     private long lastTransfer;
 
-    /** One replica that is being filled. */
+    /** A transfer to one replica. */
     private static final class Transfer {
         final long number;
         final long index;
@@ -60,7 +60,8 @@ public final class SnapshotSend {
     }
 
     /**
-     * @param seed where transfer numbers begin: not where an earlier start of this node did
+     * @param seed the source of the first transfer ID, which must differ between starts of this
+     *     node
      */
     public SnapshotSend(
             Loop loop,
@@ -84,9 +85,9 @@ public final class SnapshotSend {
     }
 
     /**
-     * A replica asks for a part.
+     * Handles a replica's request for a part.
      *
-     * @param index the last entry that is in the store's state, all of which is written
+     * @param index the last applied entry; all its changes must be written to the store
      */
     public void fetch(GroupMember to, Message.Fetch fetch, long index, int indexTerm) {
         Transfer transfer = transfers.get(to);
@@ -98,7 +99,7 @@ public final class SnapshotSend {
             end(to);
             transfer = begin(to, index, indexTerm);
             if (transfer == null) {
-                return; // it asks again
+                return; // the replica will ask again
             }
         } else if (fetch.part() < transfer.part) {
             return;
@@ -111,8 +112,8 @@ public final class SnapshotSend {
     }
 
     /**
-     * True if its beginning may still be on its way. A replica that asks later may have got further
-     * from the log meanwhile: it needs the state as it is now.
+     * Returns true if the first part may still be in flight. A replica that asks later may have
+     * advanced through the log since, and needs the current state.
      */
     private boolean isFresh(Transfer transfer) {
         return transfer.part == 0 && clock.millis() - transfer.begunAtMillis < FRESH_MILLIS;
@@ -183,7 +184,7 @@ public final class SnapshotSend {
                         (long) transfer.part * partBytes);
     }
 
-    /** Gives up what nobody goes on with. */
+    /** Ends idle transfers. */
     public void tick() {
         long oldest = clock.millis() - IDLE_MILLIS_MAX;
         for (GroupMember each : new ArrayList<>(transfers.keySet())) {
@@ -194,7 +195,7 @@ public final class SnapshotSend {
         }
     }
 
-    /** Gives up all, for this node leads no longer. */
+    /** Ends all transfers, because this node is no longer the leader. */
     public void endAll() {
         new ArrayList<>(transfers.keySet()).forEach(this::end);
     }

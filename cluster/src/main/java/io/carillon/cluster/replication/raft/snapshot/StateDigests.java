@@ -10,13 +10,13 @@ import java.util.function.LongConsumer;
 import java.util.zip.CRC32C;
 
 /**
- * Makes digests of shards' states: part after part, on a loop that nobody waits for, and at a pace
- * that nobody notices. They are the same wherever the rows are, in any release.
+ * Computes digests of shard states incrementally, on a background loop and with a rate limit. A
+ * digest does not depend on the node, the store's file layout or the release.
  */
 public final class StateDigests {
     private static final int PART_BYTES = 128 << 10;
 
-    /** A release may name its spaces in another order. */
+    /** Sorts by name, because releases may list their spaces in different orders. */
     private static final Comparator<KeyRange> ORDER =
             Comparator.comparing(range -> range.space().name());
 
@@ -31,9 +31,9 @@ public final class StateDigests {
     }
 
     /**
-     * Makes a digest of what the store has now, whatever is written meanwhile. Any thread.
+     * Computes a digest of the current state, ignoring later writes. Thread-safe.
      *
-     * @param done told on the digests' loop; not at all if the store fails or the node stops
+     * @param done called on the digest loop, but not if the store fails or the node stops
      * @throws io.carillon.storage.StorageException if the store can't be read
      */
     public void make(List<KeyRange> ranges, LongConsumer done) {

@@ -1,4 +1,4 @@
-/** Fills a replica from the leader's state, and compares the states of replicas. */
+/** Snapshot transfers to replicas, and the consistency check between replicas. */
 @NullMarked
 package io.carillon.cluster.replication.raft.snapshot;
 

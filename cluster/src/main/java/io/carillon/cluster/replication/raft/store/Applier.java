@@ -12,11 +12,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns committed entries into state: on every replica, in order, each once. State and index go to
- * the same batch, so after a crash they agree, and what is applied is skipped. On the shard's loop.
+ * Applies committed entries to the state, in order and once each, on every replica. The state and
+ * the applied index are written in the same batch, so they agree after a crash and applied entries
+ * are skipped. Used on the shard's loop.
  */
 public final class Applier implements StateMachine {
-    /** The one part of a snapshot, as MicroRaft sees it: the state is in the store. */
+    /**
+     * The only snapshot chunk that MicroRaft sees. It is a placeholder, since the state is in the
+     * store.
+     */
     public static final Object IN_THE_STORE = "in the store";
 
     private final GroupRows rows;
@@ -34,9 +38,9 @@ public final class Applier implements StateMachine {
     private Runnable whenThere = () -> {};
 
     /**
-     * @param applied what the store has, or {@link StoredGroup#INSTALLING}
-     * @param next for whom the group is sealed already, or null
-     * @param broken told when an entry can't be applied: no later one may be
+     * @param applied the stored applied index, or {@link StoredGroup#INSTALLING}
+     * @param next the next generation if the group is already sealed, or null
+     * @param broken called when an entry can't be applied; no later entry is applied then
      */
     public Applier(
             GroupRows rows,
@@ -56,14 +60,14 @@ public final class Applier implements StateMachine {
         this.broken = broken;
     }
 
-    /** The last entry that the state has. */
+    /** Returns the index of the last applied entry. */
     public long applied() {
         return applied;
     }
 
     /**
-     * Runs the action when the state has that entry and no later one: now, or right behind it, or
-     * never, if it is further already. The last call counts.
+     * Runs the action when that entry is the last one applied: now, immediately after it is
+     * applied, or never if a later one already is. A later call replaces the pending action.
      */
     public void whenAt(long index, Runnable action) {
         if (applied == index && next == null) {
@@ -74,44 +78,44 @@ public final class Applier implements StateMachine {
         }
     }
 
-    /** True while the state is being replaced and is none. */
+    /** Returns true while a snapshot is being installed, and the replica has no usable state. */
     public boolean isInstalling() {
         return applied == StoredGroup.INSTALLING && next == null;
     }
 
-    /** The generation for which the group is sealed: nothing more is applied then. Or null. */
+    /** Returns the next generation if the group is sealed and applies nothing more, or null. */
     public @Nullable GroupConfiguration next() {
         return next;
     }
 
     /**
-     * Others have sealed the group, and this replica has no state to go on from in the next
-     * generation: it begins there without. Here it helps to find out that the group is sealed, as
-     * one that has only a log.
+     * Records that other replicas have sealed the group while this one has no state. It starts the
+     * next generation empty. In this generation it still takes part with its log, so that others
+     * can learn of the seal.
      */
     public void sealWithoutState(GroupConfiguration heard) {
         next = heard;
         rows.putSealWithoutState(heard);
     }
 
-    /** The last entry that began a term. */
+    /** Returns the index of the last applied entry that began a term. */
     public long newTermIndex() {
         return newTermIndex;
     }
 
-    /** The state goes; the batch has to delete it. */
+    /** Marks the state as invalid. The caller must delete it in the same batch. */
     public void beginInstall() {
         applied = StoredGroup.INSTALLING;
         appliedWritten = applied;
         rows.putInstalling();
     }
 
-    /** The batch completes another state. */
+    /** Records that the current batch completes a snapshot up to that index. */
     public void installed(long index) {
         applied = index;
     }
 
-    /** Adds to the batch how far the state is, if that changed. */
+    /** Adds the applied index to the batch, if it has changed. */
     public void putApplied() {
         if (applied != appliedWritten && !isInstalling()) {
             rows.putApplied(gate.derived(), applied);
@@ -119,7 +123,7 @@ public final class Applier implements StateMachine {
         }
     }
 
-    /** An entry that this node appended and that was applied since the last call, or null. */
+    /** Removes and returns the next applied entry that this node appended, or null. */
     public Operation.@Nullable Records pollOwnApplied() {
         return ownApplied.poll();
     }
@@ -130,7 +134,7 @@ public final class Applier implements StateMachine {
             return null;
         }
         if (next != null) {
-            applied = index; // what comes behind the seal changes nothing, on all replicas alike
+            applied = index; // entries after the seal change nothing on any replica
             return null;
         }
         try {
@@ -140,7 +144,7 @@ public final class Applier implements StateMachine {
             apply(index, (Operation) operation);
             applied = index;
         } catch (RuntimeException e) {
-            // MicroRaft would go on with the next one.
+            // MicroRaft would continue with the next entry.
             stopped = true;
             broken.accept(e);
         }
@@ -177,7 +181,10 @@ public final class Applier implements StateMachine {
         chunks.accept(IN_THE_STORE);
     }
 
-    /** At the start, or when an installation is complete: the store has it either way. */
+    /**
+     * Called at startup and after a snapshot is installed. In both cases the store already has the
+     * state.
+     */
     @Override
     public void installSnapshot(long index, List<Object> chunks) {
         if (!stopped && next == null && !isInstalling() && applied < index) {

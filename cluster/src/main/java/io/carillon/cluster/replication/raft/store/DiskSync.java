@@ -19,8 +19,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One sync of the disk for all that the groups of a node wrote before it. While it waits for the
- * disk the next lot gathers.
+ * Group commit: one disk sync covers the earlier writes of all the node's groups. Writes made
+ * during a sync are covered by the next.
  */
 public final class DiskSync {
     /** Told of the syncs that groups wait for, on the syncing thread. */
@@ -67,7 +67,7 @@ public final class DiskSync {
         }
     }
 
-    /** Whether what is written has to wait for the disk before others hear of it. */
+    /** Returns true if writes must be synced before other nodes are told of them. */
     boolean isAwaited() {
         return policy instanceof SyncPolicy.Always;
     }
@@ -76,7 +76,7 @@ public final class DiskSync {
         return disk.failure();
     }
 
-    /** How long the disk was waited for, each time. */
+    /** Returns the durations of the syncs. */
     public Durations syncs() {
         return disk.syncs();
     }
@@ -105,31 +105,31 @@ public final class DiskSync {
         gates.getOrDefault(loop, List.of()).remove(gate);
     }
 
-    /** A gate has written; nobody waits for it yet. Any thread. */
+    /** Records a write that no caller waits for yet. Thread-safe. */
     void wrote() {
         disk.wrote();
     }
 
-    /** What gates have written is to be made durable, where that is awaited. On a gate's loop. */
+    /** Requests a sync for the gates' awaited writes. Called on a gate's loop. */
     void await(Loop loop) {
         if (!requested.compareAndSet(false, true) || pacer.postpone(committer, this::syncGroup)) {
             return;
         }
         if (isIdle(loop)) {
-            loop.atTurnEnd(() -> syncFrom(loop)); // once the loop's other groups have written
+            loop.atTurnEnd(() -> syncFrom(loop)); // after the loop's other groups have written
         } else {
             committer.offer(this::syncGroup);
         }
     }
 
-    /** Makes durable what was written without a gate; nobody waits for it. Any thread. */
+    /** Requests a sync, without waiting for it, for writes that bypassed the gates. Thread-safe. */
     public void syncSoon() {
         if (isAwaited()) {
             committer.offer(this::syncAlone);
         }
     }
 
-    /** The store can't write any more. Any thread. */
+    /** Reports that the store can no longer write. Thread-safe. */
     public void fail(RuntimeException cause) {
         disk.fail(cause);
     }
@@ -170,7 +170,7 @@ public final class DiskSync {
     private void syncLocked() {
         List<Runnable> deliveries;
         try {
-            // First, so that what is written while the disk is busy asks again.
+            // Reset first, so that a write during this sync requests another.
             requested.set(false);
             deliveries = deliveries();
             if (deliveries.isEmpty()) {
@@ -187,7 +187,7 @@ public final class DiskSync {
         deliveries.forEach(Runnable::run);
     }
 
-    /** What tells each loop, in one task, how far its groups are durable. */
+    /** Returns one task per loop that reports to its groups which batches are durable. */
     private List<Runnable> deliveries() {
         List<Runnable> deliveries = new ArrayList<>(gates.size());
         gates.forEach(

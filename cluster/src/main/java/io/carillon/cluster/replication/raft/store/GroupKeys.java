@@ -4,7 +4,7 @@ import io.carillon.cluster.ShardId;
 import io.carillon.cluster.replication.raft.group.GroupId;
 import java.nio.ByteBuffer;
 
-/** The keys of a group's rows: 1, shard, generation, kind, index. */
+/** The keys of a group's rows: the byte 1, shard, generation, kind and index. */
 public final class GroupKeys {
     private static final byte GROUPS = 1;
     private static final byte GENERATION = 0;
@@ -35,17 +35,17 @@ public final class GroupKeys {
         return key(group, TERM, 0);
     }
 
-    /** Index and term of the entry up to which the log may be cut. */
+    /** The compaction point: the index and term of the last entry that may be deleted. */
     public byte[] cut() {
         return key(group, CUT, 0);
     }
 
-    /** The index up to which the state has the log's entries. */
+    /** The index of the last applied entry. */
     public byte[] applied() {
         return key(group, APPLIED, 0);
     }
 
-    /** The generation that goes on from this one's state. */
+    /** The next generation, once this one is sealed. */
     public byte[] seal() {
         return key(group, SEAL, 0);
     }
@@ -54,17 +54,17 @@ public final class GroupKeys {
         return key(group, ENTRY, index);
     }
 
-    /** Behind all entries. */
+    /** A key that sorts after all entries. */
     byte[] behindEntries() {
         return key(group, BEHIND, 0);
     }
 
-    /** Before all rows of a shard's groups, the oldest generation first. */
+    /** A key that sorts before all rows of a shard's groups, which are ordered by generation. */
     static byte[] shard(ShardId shard) {
         return ByteBuffer.allocate(3).put(GROUPS).putShort((short) shard.number()).array();
     }
 
-    /** Before all rows of a shard's group and behind those of earlier ones. */
+    /** A key that sorts before all rows of a group, and after those of earlier generations. */
     static byte[] group(ShardId shard, long generation) {
         return ByteBuffer.allocate(11).put(shard(shard)).putLong(generation).array();
     }

@@ -23,14 +23,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of one group: vote, log, and how far log and state are cut and applied. All writes go to
- * the batch of the turn; nothing waits here. On the group's loop.
+ * The stored rows of one group: vote, log, compaction point and applied index. All writes go to the
+ * turn's batch, so nothing blocks here. Used on the group's loop.
  */
 public final class GroupRows implements RaftStore, Entries.PayloadSource {
-    /** Where the rows are; the store has to have it. */
+    /** The space of all groups' rows. The store must be opened with it. */
     public static final Space SPACE = new Space("raft");
 
-    /** What stands for the state that a generation takes over: an entry before all others. */
+    /**
+     * The index of a virtual first entry, which represents the state that a generation inherits.
+     */
     public static final long FIRST_INDEX = 1;
 
     static final int FIRST_TERM = 1;
@@ -52,30 +54,30 @@ public final class GroupRows implements RaftStore, Entries.PayloadSource {
         this.generation = generation;
     }
 
-    /** Bytes of entries since the log was cut last, or since the start. */
+    /** Returns the bytes of entries since the last compaction, or since startup. */
     public long entryBytesSinceCut() {
         return entryBytes;
     }
 
-    /** Counts what the log had at the start. */
+    /** Counts the entries that the log had at startup. */
     public void countStored(List<LogEntry> entries) {
         entries.forEach(entry -> entryBytes += Entries.sizeBytes(entry));
     }
 
-    /** The state that the batch changes contains all entries up to that index. */
+    /** Records in the given batch that the state contains all entries up to that index. */
     void putApplied(Batch state, long index) {
         state.put(SPACE, keys.applied(), longBytes(index));
     }
 
-    /** The state is being replaced, and is none until {@link #putApplied}. */
+    /** Marks the state as invalid until {@link #putApplied}, while a snapshot is installed. */
     void putInstalling() {
         batch.get().put(SPACE, keys.applied(), longBytes(StoredGroup.INSTALLING));
     }
 
     /**
-     * Nothing of this group is applied any more.
+     * Records that the group is sealed.
      *
-     * @param joins whether this replica goes on in the next generation
+     * @param joins whether this replica continues in the next generation
      */
     void putSeal(GroupConfiguration next, boolean joins) {
         batch.get().put(SPACE, keys.seal(), next.toBytes());
@@ -91,7 +93,7 @@ public final class GroupRows implements RaftStore, Entries.PayloadSource {
         batch.get().put(SPACE, nextKeys.generation(), next.toBytes());
     }
 
-    /** A generation begins from the state as it is. */
+    /** Writes the rows of a new generation that starts from the current state. */
     static void putBegun(Batch batch, ShardId shard, GroupConfiguration generation) {
         GroupKeys keys = new GroupKeys(new GroupId(shard, generation.number()));
         batch.put(SPACE, keys.generation(), generation.toBytes());
@@ -101,12 +103,12 @@ public final class GroupRows implements RaftStore, Entries.PayloadSource {
     }
 
     /**
-     * Writes that the state is void, and the log, too, unless it ends with an entry of the leader's
-     * term: then all of it is the leader's. Else what is left of it is its end, as if at the first
-     * entry of that term: the replica votes for nobody who lacks that, and whoever has it has all
-     * that this replica has answered for.
+     * Marks a diverged state as invalid. The log is kept if its last entry has the leader's term,
+     * because it then matches the leader's. Otherwise it is replaced by a compaction point at the
+     * first index with that term. The replica then votes only for candidates with an entry of that
+     * term, and those have everything that this replica has acknowledged.
      *
-     * @throws io.carillon.storage.StorageException if it can't be read or written
+     * @throws io.carillon.storage.StorageException if the store can't be read or written
      */
     public static void makeVoid(Store store, GroupId group, int leaderTerm) {
         GroupKeys keys = new GroupKeys(group);
@@ -124,7 +126,7 @@ public final class GroupRows implements RaftStore, Entries.PayloadSource {
         }
     }
 
-    /** Nobody needs the generations before this one any more. */
+    /** Deletes the rows of earlier generations, which are obsolete. */
     public void deleteEarlier() {
         ShardId shard = keys.group().shard();
         batch.get()
@@ -132,7 +134,10 @@ public final class GroupRows implements RaftStore, Entries.PayloadSource {
                         SPACE, GroupKeys.shard(shard), GroupKeys.group(shard, generation.number()));
     }
 
-    /** This node has no replica of the shard any more, in favour of that generation's. */
+    /**
+     * Records that the given generation holds the shard, and that this node no longer has a
+     * replica.
+     */
     static void putGivenUp(Batch batch, ShardId shard, GroupConfiguration generation) {
         GroupKeys keys = new GroupKeys(new GroupId(shard, generation.number()));
         batch.deleteRange(
@@ -141,9 +146,9 @@ public final class GroupRows implements RaftStore, Entries.PayloadSource {
     }
 
     /**
-     * Writes {@link #putGivenUp}, and drops the shard's state.
+     * Writes {@link #putGivenUp} and deletes the shard's state.
      *
-     * @throws io.carillon.storage.StorageException if it can't be written
+     * @throws io.carillon.storage.StorageException if the store can't be written
      */
     public static void giveUp(
             Store store, ShardId shard, GroupConfiguration heir, List<KeyRange> state) {
@@ -176,7 +181,7 @@ public final class GroupRows implements RaftStore, Entries.PayloadSource {
 
     @Override
     public void persistAndFlushLocalEndpoint(RaftEndpointPersistentState state) {
-        // The generation says it: the slot whose disk is this one.
+        // Nothing to store: the local member is the generation's voter with this disk.
     }
 
     @Override
@@ -202,7 +207,7 @@ public final class GroupRows implements RaftStore, Entries.PayloadSource {
         }
     }
 
-    /** There is one chunk, and it is a position: the state itself is in the store already. */
+    /** Stores only the compaction point, since the state is already in the store. */
     @Override
     public void persistSnapshotChunk(SnapshotChunk chunk) {
         batch.get().put(SPACE, keys.cut(), placeBytes(chunk.getIndex(), chunk.getTerm()));
@@ -242,12 +247,12 @@ public final class GroupRows implements RaftStore, Entries.PayloadSource {
 
     @Override
     public void deleteSnapshotChunks(long index, int count) {
-        // They are never collected: see SnapshotInstall.
+        // Chunks are never stored; see SnapshotInstall.
     }
 
     @Override
     public void flush() {
-        // The batch is written at the end of the turn, and whoever depends on it waits.
+        // The batch is written at the end of the turn, and WriteGate holds whatever depends on it.
     }
 
     private static byte[] termBytes(int term, int vote) {

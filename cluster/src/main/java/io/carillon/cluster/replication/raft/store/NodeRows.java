@@ -7,14 +7,14 @@ import io.carillon.storage.Store;
 import java.nio.ByteBuffer;
 import java.util.Random;
 
-/** The stored rows about the node itself: its disk's number and how often it was started. */
+/** The stored rows about the node itself: its disk ID and its number of starts. */
 public record NodeRows(DiskId disk, long start) {
     private static final byte[] DISK = {0, 0};
     private static final byte[] STARTS = {0, 1};
 
     /**
-     * Counts a start; a disk that is used for the first time gets its number. Whatever was written
-     * before the start is durable on return: what is read from now on stays true.
+     * Counts a start, and assigns an ID to a new disk. Also syncs all earlier writes, so that
+     * nothing read from now on can be lost in a crash.
      */
     public static NodeRows begin(Store store, long seed) {
         byte[] diskRow = store.get(GroupRows.SPACE, DISK);
@@ -39,9 +39,9 @@ public record NodeRows(DiskId disk, long start) {
     }
 
     /**
-     * The disk's number, in a store that was used before.
+     * Returns the disk ID.
      *
-     * @throws IllegalStateException if it was not
+     * @throws IllegalStateException if no cluster node has used the store
      */
     public static DiskId disk(Store store) {
         byte[] row = store.get(GroupRows.SPACE, DISK);

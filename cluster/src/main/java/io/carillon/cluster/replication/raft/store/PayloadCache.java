@@ -4,8 +4,8 @@ import io.carillon.cluster.replication.raft.group.Operation;
 import java.util.ArrayDeque;
 
 /**
- * Keeps the newest payloads of a log on the heap: a follower that is a little behind needs them
- * soon. Older ones are read from the store, should anybody need them. On the shard's loop.
+ * Keeps a log's newest payloads on the heap, because a slightly lagging follower will need them
+ * soon. Older ones are read from the store on demand. Used on the shard's loop.
  */
 public final class PayloadCache {
     private final long bytesMax;
@@ -23,7 +23,9 @@ public final class PayloadCache {
         }
     }
 
-    /** Drops the oldest beyond the bound. All of them have been written. */
+    /**
+     * Evicts the oldest payloads that exceed the limit. All must have been written to the store.
+     */
     public void trim() {
         while (bytes > bytesMax) {
             Operation.Records oldest = kept.remove();

@@ -15,22 +15,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Begins a generation of one replica from what a store has, when a majority of the others is gone
- * for good. No replica of the shard may run on the store meanwhile.
+ * Starts a single-replica generation from a store after the quorum is permanently lost. No replica
+ * of the shard may run on the store meanwhile.
  *
- * <p>All entries that the store has are applied, also those that nobody knows to be committed: they
- * may have been acknowledged. What only the others had is lost.
+ * <p>All stored entries are applied, including those not known to be committed, because they may
+ * have been acknowledged. Entries that only other replicas had are lost.
  */
 public final class Recovery {
     private static final Logger LOG =
             LoggerFactory.getLogger("io.carillon.cluster.replication.raft");
 
-    /** So far ahead that the others can't have come to the same number in the meantime. */
+    /**
+     * Large enough that the other replicas can't have reached the same generation in the meantime.
+     */
     private static final int GENERATIONS_AHEAD = 64;
 
     private Recovery() {}
 
-    /** Why the store can't be gone on from, or null if it can. */
+    /** Returns why the shard can't be recovered from this store, or null if it can. */
     public static @Nullable String refusal(
             @Nullable StoredGroup stored, ShardId shard, Voter self) {
         if (stored == null || !stored.generation().names(self)) {
@@ -46,9 +48,9 @@ public final class Recovery {
     }
 
     /**
-     * Writes and syncs the beginning of the generation.
+     * Writes and syncs the new generation.
      *
-     * @throws IllegalStateException if there is nothing to go on from
+     * @throws IllegalStateException if the store has no usable replica
      * @throws io.carillon.storage.StorageException if the store can't be read or written
      */
     public static GroupConfiguration run(Store store, ShardId shard, Voter self) {
@@ -82,9 +84,9 @@ public final class Recovery {
     }
 
     /**
-     * Adds what the entries change that the state lacks, up to a seal.
+     * Adds the changes of all unapplied entries to the batch, stopping at a seal.
      *
-     * @return the generation that the log is sealed for, or null
+     * @return the next generation if the log is sealed, or null
      */
     static @Nullable GroupConfiguration applyRest(
             Store store, ShardId shard, StoredGroup stored, Batch batch) {

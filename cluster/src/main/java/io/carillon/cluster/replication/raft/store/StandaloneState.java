@@ -16,10 +16,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the state of a node that runs alone into a cluster, and out of it again, in a store of
- * which no shard is open. The state is the same either way. What differs is the log that goes on
- * from it, and each goes on in a later generation than the other: the numbers that shards make from
- * their epochs never come again.
+ * Converts a standalone node's store into a cluster node's, and back. No shard may be open. The
+ * state is the same in both; only the log differs. Each conversion starts a later generation, so
+ * that IDs that shards derive from their epochs are never reused.
  */
 public final class StandaloneState {
     private static final byte[] FIRST = {0};
@@ -36,10 +35,10 @@ public final class StandaloneState {
     }
 
     /**
-     * Has all shards go on as replicated ones from the state as it is, with this node as their only
-     * voter. All or nothing; durable on return.
+     * Makes all shards replicated, starting from their current state, with this node as the only
+     * voter. Atomic, and durable on return.
      *
-     * @throws IllegalStateException if no node of a cluster has used the store
+     * @throws IllegalStateException if no cluster node has used the store
      */
     public static void replicate(Store store, NodeId node, int shards) {
         Voter self = new Voter(node, NodeRows.disk(store));
@@ -55,10 +54,10 @@ public final class StandaloneState {
     }
 
     /**
-     * What keeps the shards from going on without a cluster, a sentence for each; none if all of
-     * their state is in the store, and nobody else has a say in them.
+     * Returns one sentence for each shard that can't become standalone, because its state is
+     * incomplete or it has other voters.
      *
-     * @throws io.carillon.storage.StorageException if it can't be read
+     * @throws io.carillon.storage.StorageException if the store can't be read
      */
     public static List<String> obstacles(Store store, NodeId node, int shards) {
         Voter self = new Voter(node, NodeRows.disk(store));
@@ -92,10 +91,10 @@ public final class StandaloneState {
     }
 
     /**
-     * Has a node that runs alone go on with the shards, and forgets that there was a cluster. If it
-     * is interrupted the store is still that of a node of the cluster. Durable on return.
+     * Makes all shards standalone and deletes the cluster's rows. If it is interrupted, the store
+     * still belongs to a cluster node. Durable on return.
      *
-     * @param batch what else is to change with it
+     * @param batch further changes to write atomically with it
      * @throws IllegalStateException if there are {@link #obstacles}
      */
     public static void detach(Store store, NodeId node, int shards, Batch batch) {
@@ -113,7 +112,7 @@ public final class StandaloneState {
         store.sync();
     }
 
-    /** Brings the state to the end of the log; returns the generation that it is of. */
+    /** Applies the rest of the log to the state, and returns its generation. */
     private static long settle(Store store, ShardId shard) {
         StoredGroup stored = StoredGroup.read(store, shard);
         if (stored == null) {

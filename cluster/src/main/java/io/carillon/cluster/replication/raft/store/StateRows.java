@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads a shard's state in parts, as it was at the beginning, whatever is written meanwhile. A part
- * is a list of rows: a space, a key, a value. One thread; to be closed.
+ * Reads a shard's state in parts, as of its creation, ignoring later writes. A part is a list of
+ * rows, each with space, key and value. Not thread-safe; must be closed.
  */
 public final class StateRows implements AutoCloseable {
     private final List<KeyRange> ranges;
@@ -33,7 +33,7 @@ public final class StateRows implements AutoCloseable {
         }
     }
 
-    /** The next rows, somewhat more than that many bytes at most. */
+    /** Returns the next rows. The last row may exceed the given size. */
     public byte[] next(int bytes) {
         FieldWriter out = new FieldWriter(bytes);
         while (!isDone() && out.length() < bytes) {
@@ -71,9 +71,9 @@ public final class StateRows implements AutoCloseable {
     }
 
     /**
-     * Puts the rows of a part.
+     * Adds the rows of a part to the batch.
      *
-     * @throws IllegalArgumentException if it is damaged
+     * @throws IllegalArgumentException if the part is corrupt
      */
     public static void putTo(Batch batch, byte[] part) {
         forEach(part, batch::put);

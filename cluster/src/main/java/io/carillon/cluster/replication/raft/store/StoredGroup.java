@@ -16,13 +16,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored state of a shard's group when the node starts.
+ * The stored state of a shard's group at startup.
  *
- * @param vote the slot that got this one's vote in the term, or -1
- * @param cutIndex up to where the log may be cut off; 0 if nowhere
- * @param applied up to where the state has the entries, or {@link #INSTALLING}
- * @param entries those behind the cut, without their payloads
- * @param next the generation that goes on from this one's state, if this one is sealed
+ * @param vote the slot that this replica voted for in the term, or -1
+ * @param cutIndex the compaction point, or 0 if there is none
+ * @param applied the last applied entry, or {@link #INSTALLING}
+ * @param entries the entries after the compaction point, without their payloads
+ * @param next the next generation, if this one is sealed
  */
 public record StoredGroup(
         GroupConfiguration generation,
@@ -34,10 +34,10 @@ public record StoredGroup(
         List<LogEntry> entries,
         @Nullable GroupConfiguration next) {
 
-    /** The state was being replaced when the node stopped: it is none. */
+    /** The node stopped while installing a snapshot, so the state is unusable. */
     public static final long INSTALLING = -1;
 
-    /** A generation that has only begun, with the state that the one before left behind. */
+    /** Returns a new generation's group, which starts from its predecessor's state. */
     public static StoredGroup begun(GroupConfiguration generation) {
         return new StoredGroup(
                 generation,
@@ -50,29 +50,29 @@ public record StoredGroup(
                 null);
     }
 
-    /** That of the last entry in the store. */
+    /** Returns the index of the last stored entry. */
     public long lastIndex() {
         return cutIndex + entries.size();
     }
 
-    /** That of the last entry, which may be cut off. */
+    /** Returns the term of the last entry, which may have been compacted. */
     int lastTerm() {
         return entries.isEmpty() ? cutTerm : entries.getLast().getTerm();
     }
 
     /**
-     * The newest group of the shard, or null if there is none.
+     * Returns the shard's newest group, or null if there is none.
      *
-     * @throws StorageException if it is damaged
+     * @throws StorageException if it is corrupt
      */
     public static @Nullable StoredGroup read(Store store, ShardId shard) {
         return readBefore(store, shard, Long.MAX_VALUE);
     }
 
     /**
-     * The newest group of an earlier generation, or null if there is none.
+     * Returns the newest group before that generation, or null if there is none.
      *
-     * @throws StorageException if it is damaged
+     * @throws StorageException if it is corrupt
      */
     public static @Nullable StoredGroup readBefore(Store store, ShardId shard, long generation) {
         try (Cursor cursor = cursor(store, shard)) {
@@ -82,10 +82,10 @@ public record StoredGroup(
     }
 
     /**
-     * The newest generation of which the store has a group, or of which it knows that the shard was
-     * given up for it; null if there is none.
+     * Returns the newest generation in the store, or null if there is none. It may be one that
+     * replaced this node's replica.
      *
-     * @throws StorageException if they are damaged
+     * @throws StorageException if it is corrupt
      */
     public static @Nullable GroupConfiguration newest(Store store, ShardId shard) {
         try (Cursor cursor = cursor(store, shard)) {

@@ -8,15 +8,14 @@ import io.carillon.storage.Store;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replica of a shard in the store of a node that is stopped, for whoever decides whether to go
- * on from it alone; see {@code RaftLog.recoverAlone(Store, NodeId, ShardId)}.
+ * Describes a shard's replica in a stopped node's store, so that an operator can choose which node
+ * to recover from; see {@code RaftLog.recoverAlone(Store, NodeId, ShardId)}.
  *
- * @param generation that has the shard as far as the store knows: the next one, if this node's is
- *     sealed
- * @param lastTerm of the entries that the store has of its own generation: of two replicas the one
- *     with the higher one has more, and only of those with the same the one with the higher index
- * @param lastIndex of the last of them
- * @param unusable why nobody can go on from it; null if one can
+ * @param generation the newest generation that the store knows: the next one, if its own is sealed
+ * @param lastTerm the term of the last entry of the store's own generation; replicas are compared
+ *     by term first, and then by index
+ * @param lastIndex the index of that entry
+ * @param unusable why the shard can't be recovered from this replica, or null if it can
  */
 public record StoredReplica(
         ShardId shard,
@@ -26,10 +25,10 @@ public record StoredReplica(
         @Nullable String unusable) {
 
     /**
-     * Reads it; null if the node, with the disk of this store, has none.
+     * Reads the replica, or returns null if this node and disk have none.
      *
-     * @throws IllegalStateException if no node of a cluster has used the store
-     * @throws io.carillon.storage.StorageException if it can't be read
+     * @throws IllegalStateException if no cluster node has used the store
+     * @throws io.carillon.storage.StorageException if the store can't be read
      */
     public static @Nullable StoredReplica read(Store store, NodeId node, ShardId shard) {
         Voter self = new Voter(node, NodeRows.disk(store));

@@ -7,9 +7,11 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 
 /**
- * Holds a group's writes, and the work that waits until they are on the disk. On the group's loop.
+ * Collects a group's writes, and holds the actions that must wait until they are durable. Used on
+ * the group's loop.
  *
- * <p>Batches become durable in the order of their writing, so a count of them says it all.
+ * <p>Batches become durable in the order in which they were written, so a count identifies the
+ * durable ones.
  */
 public final class WriteGate {
     private static final long NEVER = Long.MAX_VALUE;
@@ -17,7 +19,7 @@ public final class WriteGate {
     /** Derived writes are synced only to keep the end that a power loss can tear short. */
     private static final long DERIVED_SYNC_MILLIS = 1_000;
 
-    /** Something that waits for a number of batches. */
+    /** An action that waits until that many batches are durable. */
     private record Held(long batches, Runnable action) {}
 
     private final Loop loop;
@@ -30,12 +32,12 @@ public final class WriteGate {
     private final ArrayDeque<Held> held = new ArrayDeque<>();
     private long durable;
 
-    /** How many batches have to be durable so that all is that others rely on. */
+    /** The number of batches up to the last one with changes that others rely on. */
     private long reliedOn;
 
     private long waitsSinceMillis = NEVER;
 
-    /** Of whoever syncs, one at a time. */
+    /** Accessed only under the sync lock. */
     private long offered;
 
     private long written;
@@ -45,8 +47,9 @@ public final class WriteGate {
     private volatile long awaited;
 
     /**
-     * @param heldMax beyond it the oldest that waits is dropped: others will ask again
-     * @param touched told before what waited runs
+     * @param heldMax the limit for held actions; beyond it the oldest is dropped, and its peer
+     *     retransmits
+     * @param touched called before held actions run
      */
     public WriteGate(
             Loop loop,
@@ -65,21 +68,21 @@ public final class WriteGate {
         disk.add(loop, this);
     }
 
-    /** What the turn has changed so far: for what others, or a later start, rely on. */
+    /** Returns the turn's batch, for changes that other replicas or a restart rely on. */
     public Batch batch() {
         reliedOn = written + 1;
         return batch;
     }
 
     /**
-     * The same, for what follows from committed entries: nobody waits for it, since the log, which
-     * is durable before, has it too.
+     * Returns the turn's batch, for changes derived from committed entries. Nothing waits for their
+     * sync, because they can be replayed from the log.
      */
     Batch derived() {
         return batch;
     }
 
-    /** Runs the action once all that others rely on is durable: now, if it is. */
+    /** Runs the action once all changes that others rely on are durable, which may be at once. */
     public void whenDurable(Runnable action) {
         long needed = batch.isEmpty() ? Math.min(reliedOn, written) : reliedOn;
         if (needed <= durable) {
@@ -96,9 +99,10 @@ public final class WriteGate {
     }
 
     /**
-     * Writes the batch, if there is anything in it.
+     * Writes the batch unless it is empty.
      *
-     * @throws io.carillon.storage.StorageException if the store has failed; all are told
+     * @throws io.carillon.storage.StorageException if the store has failed, which is also reported
+     *     to all groups
      */
     public void write() {
         if (batch.isEmpty()) {
@@ -130,7 +134,7 @@ public final class WriteGate {
         }
     }
 
-    /** The heartbeat: what nobody waits for gets to the disk, too. */
+    /** Called at each heartbeat. Requests a sync for writes that nothing waits for. */
     public void tick() {
         disk.waited(waitingMillis());
         long period = clock.millis() / DERIVED_SYNC_MILLIS; // the same for all groups
@@ -154,12 +158,12 @@ public final class WriteGate {
         return store.isShortOfSpace();
     }
 
-    /** How long the oldest write waits for the disk, in milliseconds. */
+    /** Returns how long the oldest awaited write has been waiting for the disk. */
     public long waitingMillis() {
         return waitsSinceMillis == NEVER ? 0 : clock.millis() - waitsSinceMillis;
     }
 
-    /** All batches up to there are on the disk. */
+    /** Called when that many batches are durable. */
     void durable(long upTo) {
         if (upTo <= durable) {
             return;
@@ -174,7 +178,7 @@ public final class WriteGate {
         waitsSinceMillis = held.isEmpty() ? NEVER : clock.millis();
     }
 
-    /** Nothing is written or released any more. */
+    /** Discards the batch and the held actions. */
     public void close() {
         disk.remove(loop, this);
         held.clear();
@@ -185,7 +189,9 @@ public final class WriteGate {
         return awaited;
     }
 
-    /** Whether that is more than what was offered before. On whoever syncs. */
+    /**
+     * Returns true if this count differs from the one of the last sync. Called under the sync lock.
+     */
     boolean offerToSync(long upTo) {
         if (upTo == offered) {
             return false;
