@@ -34,7 +34,8 @@ final class KillNineIT {
     @Test
     void nothingAcknowledgedIsLostAndQos2ComesOnce() throws Exception {
         long seed = Seeds.one(1);
-        BrokerProcess broker = BrokerProcess.start(folder.resolve("data"));
+        BrokerProcess broker =
+                BrokerProcess.start(folder.resolve("data"), BrokerProcess.REPORT_REFUSALS);
         int kills = 0;
         try {
             BrokerPlace place = new BrokerPlace();
