@@ -67,7 +67,7 @@ export function client(view) {
     return [
       heading(html`${name(clientId)} ${state}`, known && clientActions(view, clientId, found)),
       missing(found?.history),
-      known && headlineOf(found),
+      known ? headlineOf(found) : html`<p class="quiet loading">Loading…</p>`,
       found?.history && recentEvents(found.history),
       known && (found?.connection || found?.session) ? details(view, found, known.limits) : '',
       queue &&
@@ -106,7 +106,7 @@ function details(
         Received: `${count(connection.messagesOut)} (${bytes(connection.bytesOut)})`,
         Backpressure: connection.paused.join('; '),
       })
-    : html`<p class="quiet">Not connected.</p>`;
+    : '';
   const kept = facts({
     Type: session ? 'persistent' : 'clean',
     Shard: session && `${session.shard}, leader ${session.node}`,
@@ -148,7 +148,7 @@ function details(
     'No subscriptions.',
   );
   return html`<div class="columns">
-      ${section('Connection', connected)} ${section('Session', kept)} ${section('Queue and limits', bounds)}
+      ${connected && section('Connection', connected)} ${section('Session', kept)} ${section('Queue and limits', bounds)}
     </div>
     ${section('Subscriptions', [subscriptionCount ? html`<p class="total">${counted(subscriptionCount, 'subscription')}</p>` : '', filters])}`;
 }

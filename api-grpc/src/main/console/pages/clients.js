@@ -130,8 +130,10 @@ export const clientTable = (view, all, none, label = 'Clients') =>
       Client: (each) => clientLink(each.clientId),
       State: (each) => [clientState(each), note(ago(each.connection?.since ?? each.session?.awaySince))],
       User: (each) => name(each.connection?.userName ?? each.session?.userName ?? ''),
-      Address: ({ connection }) => connection && [connection.address, note(`MQTT ${connection.protocol}`)],
+      ...(all?.some((each) => each.connection) && {
+Address: ({ connection }) => connection && [connection.address, note(`MQTT ${connection.protocol}`)],
       Node: (each) => nodeLink(each.connection?.node ?? ''),
+}),
       '>Subscriptions': (each) => count(each.subscriptionCount),
       '>Queued': ({ queue }) => [count(queue?.messages), note(Number(queue?.bytes) && bytes(queue?.bytes))],
       ...(may('ClientService/DisconnectClient') && { Actions: (each) => clientActions(view, each.clientId, each) }),

@@ -56,8 +56,9 @@ export function node(view) {
       loadCluster(),
       call('ClusterService/ListShards', { node: id }),
       call('InspectionService/ListEndpoints'),
+      charts.load(),
     ]);
-    await charts.load([...cluster.warnings, ...cluster.endedProblems].filter(concerns));
+    charts.mark([...cluster.warnings, ...cluster.endedProblems].filter(concerns));
   });
 }
 

@@ -13,7 +13,7 @@ const known = (cell) => (node) => (node.state === 'UNREACHABLE' ? '' : cell(node
 
 /** @type {Record<string, (node: Node) => unknown>} */
 const COLUMNS = {
-  Node: (node) => [nodeLink(node.name), note([node.zone, node.self && 'serves this page'].filter(Boolean).join(', '))],
+  Node: (node) => [nodeLink(node.name), note([node.zone, node.self && 'this\u00a0node'].filter(Boolean).join(', '))],
   State: (node) => [nodeState(node), cause([...node.notReady, ...node.warnings].join('; '))],
   '>Connections': known(
     (node) => html`<a href=${address('clients', { node: node.name })}>${count(node.connections)}</a>`,

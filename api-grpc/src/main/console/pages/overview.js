@@ -8,11 +8,10 @@ import { brief, count, counted, nodeLink } from '../parts/format.js';
 import { loadCluster, verdict } from '../parts/health.js';
 import { HistoryCharts, TRAFFIC } from '../parts/history-charts.js';
 import { loopbackAdvice } from '../parts/loopback.js';
-import { headline, problemLinks, problemList } from '../parts/problem.js';
+import { problemLine, problemList } from '../parts/problem.js';
 import { changesOf, timeline } from '../parts/timeline.js';
 import { html } from '../toolkit.js';
 
-const PROBLEMS_IN_FULL = 2;
 const LINES_MAX = 4;
 const CHANGES_MAX = 7;
 const AUDIT = 'InspectionService/ListAuditEvents';
@@ -53,7 +52,7 @@ export function overview(view) {
         <div>
           <section class="changes">
             <h2>What changed</h2>
-            ${charts.history ? timeline(changes.slice(0, CHANGES_MAX)) : html`<p class="quiet">Loading…</p>`}
+            ${charts.history ? timeline(changes.slice(0, CHANGES_MAX)) : html`<p class="quiet loading">Loading…</p>`}
             <span class="links"><a href="#/problems">Past problems</a>${may(AUDIT) ? html`<a href="#/audit">All changes</a>` : ''}</span>
           </section>
           ${cluster ? nodes(cluster) : ''}
@@ -62,8 +61,8 @@ export function overview(view) {
   });
   view.poll(2500, async () => {
     if (Date.now() - extrasAt > EXTRAS_MILLIS) loadExtras();
-    cluster = await loadCluster();
-    await charts.load([...cluster.warnings, ...cluster.endedProblems]);
+    [cluster] = await Promise.all([loadCluster(), charts.load()]);
+    charts.mark([...cluster.warnings, ...cluster.endedProblems]);
   });
 }
 
@@ -76,15 +75,13 @@ function health(view, cluster, access) {
   if (!cluster && !view.isStale) return html`<section class="status quiet"><h2>Checking…</h2></section>`;
   const { tone, text } = verdict(view.isStale ? undefined : cluster);
   const warnings = cluster?.warnings ?? [];
-  const others = [...warnings.slice(PROBLEMS_IN_FULL), ...(cluster?.notices ?? [])];
+  const notices = cluster?.notices ?? [];
+  // The card must fit on the first screen.
+  const inFull = warnings.length + notices.length > 2 ? 1 : 2;
+  const others = [...warnings.slice(inFull), ...notices];
   const anonymous = Object.values(access?.anonymousListeners ?? {});
   const lines = [
-    ...others
-      .slice(0, LINES_MAX)
-      .map(
-        (each) =>
-          html`${each.severity === 'ADVICE' ? headline(each) : html`<strong>${headline(each)}</strong>`} ${problemLinks({ ...each, alert: '' })}`,
-      ),
+    ...others.slice(0, LINES_MAX).map(problemLine),
     cluster && finalizeButton(view, cluster),
     anonymous.length &&
       !warnings.length &&
@@ -95,9 +92,9 @@ function health(view, cluster, access) {
     <div class="row section-heading">
       <h2 aria-live="polite">${text}</h2>
       ${view.isStale ? html`<span>${cluster ? 'This page shows the last known state.' : ''}</span>` : ''}
-      ${others.length ? html`<a href="#/problems">Show all ${count(warnings.length + (cluster?.notices.length ?? 0))} in full</a>` : ''}
+      ${others.length ? html`<a href="#/problems">${others.length > LINES_MAX ? `Show ${count(others.length - LINES_MAX)} more` : 'Show details'}</a>` : ''}
     </div>
-    ${warnings.length ? problemList(warnings.slice(0, PROBLEMS_IN_FULL), 3) : ''}
+    ${warnings.length ? problemList(warnings.slice(0, inFull), 3) : ''}
     ${lines.length ? html`<ul class="advice">${lines.map((each) => html`<li>${each}</li>`)}</ul>` : ''}
   </section>`;
 }

@@ -20,7 +20,7 @@ export function workQueues(view) {
     Filter: (each) => name(each.filter),
     Strategy: (each) => each.strategy,
     Node: (each) => each.node || badge('bad', 'unavailable'),
-    '>Workers': (each) => (!each.workers && Number(each.messages) ? badge('warn', 'none') : count(each.workers)),
+    '>Workers': (each) => (!each.workers && Number(each.messages) ? badge('warn', 'no workers') : count(each.workers)),
     '>Backlog': (each) => (each.partitions.length > 1 ? count(each.messages) : backlog(each)),
     '>Oldest': (each) => duration(`${each.oldestAgeSeconds}s`),
     '>Dead letters': (each) =>

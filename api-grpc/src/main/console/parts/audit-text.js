@@ -30,6 +30,10 @@ const PHRASES = /** @type {Record<string, string>} */ ({
   RetireNode: 'decommission node',
   RotatePassword: 'rotate the password of',
   SetPassword: 'change the password of',
+  SkipMessages: 'skip queued messages of',
+  SkipSinkMessages: 'skip queued messages of',
+  ReplayDeadLetters: 'replay dead letters of',
+  PurgeDeadLetters: 'delete dead letters of',
   Subscribe: 'subscribe to',
 });
 const VERBS = /** @type {Record<string, string>} */ ({

@@ -54,7 +54,7 @@ export function recentEvents({ events, denials }) {
       note([ago(each.time), Number(each.times) > 1 ? `, ${count(each.times)} times` : '']),
     ],
     From: (each) => [visible(each.address), note(each.user && html`user ${userLink(each.user)}`)],
-    Node: (each) => [nodeLink(each.node), note(each.listener && `listener ${each.listener}`)],
+    Node: (each) => [nodeLink(each.node), note(each.listener && `listener\u00a0${each.listener}`)],
   };
   const list = html`<div class="short">${table('Recent events', all, columns, '')}</div>`;
   return all.length ? section('Recent events', [total(all, 'event'), list]) : '';

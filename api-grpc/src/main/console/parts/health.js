@@ -1,9 +1,12 @@
 // The cluster's health in a few words, and the badge that shows it on every page.
 /** @import { Cluster, Finding } from 'carillon' */
-import { call, caller } from '../api.js';
+import { call, may } from '../api.js';
 import { counted } from './format.js';
 
 const REFRESH_MILLIS = 10_000;
+
+/** The node waits a few times for a peer that hangs. */
+const TIMEOUT_MILLIS = 20_000;
 
 export const healthBadge = Object.assign(document.createElement('a'), { href: '#/problems', hidden: true });
 
@@ -27,7 +30,7 @@ export async function loadCluster() {
   /** @type {Cluster | undefined} */
   let cluster;
   try {
-    cluster = await call('ClusterService/GetCluster', {}, REFRESH_MILLIS);
+    cluster = await call('ClusterService/GetCluster', {}, TIMEOUT_MILLIS);
     return cluster;
   } finally {
     const { tone, text } = verdict(cluster);
@@ -38,8 +41,9 @@ export async function loadCluster() {
 /** @param {AbortSignal} closed */
 export function watchHealth(closed) {
   function refresh() {
-    // The badge itself shows a failure.
-    if (caller && !document.hidden && Date.now() - askedAt >= REFRESH_MILLIS) loadCluster().catch(() => {});
+    if (!may('ClusterService/GetCluster') || document.hidden || Date.now() - askedAt < REFRESH_MILLIS) return;
+    // The badge shows a failure. Repeating an expired login would fill the audit log.
+    loadCluster().catch((error) => error.code === 'UNAUTHENTICATED' && clearInterval(timer));
   }
   const timer = setInterval(refresh, 1000);
   closed.addEventListener('abort', () => clearInterval(timer));

@@ -8,6 +8,7 @@ import { brief } from './format.js';
 /** @typedef {{ title: string, lines: Record<string, (sample: History_Sample) => number | null>, format?: (n: number) => string, steps?: number[] }} Figure */
 
 const HEIGHT = 140;
+const LAG_SECONDS_MAX = 30;
 const LABEL_ROWS = 3;
 const WHOLE_STEPS = Array.from({ length: 12 }, (_, i) => [10 ** i, 2 * 10 ** i, 5 * 10 ** i]).flat();
 const TONES = /** @type {Record<string, string>} */ ({ bad: '#e0493e', warn: '#c47b0a', good: '#2c9a54' });
@@ -80,16 +81,19 @@ export class HistoryChart {
    * @param {Mark[]} marks
    */
   set({ samples, step }, range, marks) {
+    const gap = 2 * Number.parseFloat(step ?? '5');
     /** @type {[number, History_Sample | undefined][]} */
     const points = [];
     for (const sample of samples) {
       const second = Date.parse(sample.time ?? '') / 1000;
       const previous = points.at(-1)?.[0] ?? second;
       // No line across an outage.
-      if (second - previous > 2 * Number.parseFloat(step ?? '5')) points.push([previous + 1, undefined]);
+      if (second - previous > gap) points.push([previous + 1, undefined]);
       points.push([second, sample]);
     }
     const end = Math.max(Date.now() / 1000, points.at(-1)?.[0] ?? 0);
+    // The last values of a node that is down are not its current ones.
+    if (end - (points.at(-1)?.[0] ?? end) > LAG_SECONDS_MAX) points.push([end, undefined]);
     this.#period = [end - range, end];
     this.#marks = marks.filter((each) => each.second >= end - range);
     const lines = Object.entries(this.#figure.lines).map(([label, read]) => ({

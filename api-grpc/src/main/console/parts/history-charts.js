@@ -7,7 +7,7 @@ import { html } from '../toolkit.js';
 import { brief, bytes } from './format.js';
 import { toneOf } from './health.js';
 import { HistoryChart } from './history-chart.js';
-import { isNodeEvent, nodeEvents } from './timeline.js';
+import { isCovered, nodeEvents } from './timeline.js';
 
 /** @type {Record<string, { label: string, seconds: number }>} */
 const RANGES = {
@@ -80,9 +80,7 @@ export class HistoryCharts {
     this.#charts = figures.map((figure) => ({ title: figure.title, chart: new HistoryChart(figure, view.signal) }));
   }
 
-  /** @param {Finding[]} problems to mark, current and ended */
-  async load(problems = this.#problems) {
-    this.#problems = problems;
+  async load() {
     const range = this.#range;
     const seconds = RANGES[range]?.seconds ?? 0;
     const read = (/** @type {number} */ length) =>
@@ -91,8 +89,15 @@ export class HistoryCharts {
     if (range !== this.#range) return;
     this.history = history;
     this.events = day.events;
-    const marks = this.#marks();
-    for (const { chart } of this.#charts) chart.set(history, seconds, marks);
+    this.mark(this.#problems);
+    this.#view.draw();
+  }
+
+  /** @param {Finding[]} problems current and ended */
+  mark(problems) {
+    this.#problems = problems;
+    const [marks, seconds] = [this.#marks(), RANGES[this.#range]?.seconds ?? 0];
+    for (const { chart } of this.#charts) if (this.history) chart.set(this.history, seconds, marks);
   }
 
   #marks() {
@@ -102,10 +107,10 @@ export class HistoryCharts {
       tone,
     }));
     const ofProblems = this.#problems
-      .filter((each) => each.since && each.severity !== 'ADVICE' && !isNodeEvent(each))
+      .filter((each) => each.since && each.severity !== 'ADVICE' && !isCovered(each, this.events))
       .map((each) => ({
         second: Date.parse(each.since ?? '') / 1000,
-        label: each.id
+        label: (each.alert || each.id)
           .replace('Carillon', '')
           .replace('Majority', 'Quorum')
           .replace(/\B[A-Z]/g, ' $&')

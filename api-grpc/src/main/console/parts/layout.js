@@ -16,7 +16,7 @@ export const section = (title, content) => html`<section><h2>${title}</h2>${cont
  * @param {string} none what to say without rows
  */
 export function table(label, rows, columns, none) {
-  if (!rows?.length) return html`<p class="quiet">${rows ? none : 'Loading…'}</p>`;
+  if (!rows?.length) return html`<p class="quiet ${rows ? '' : 'loading'}">${rows ? none : 'Loading…'}</p>`;
   const all = Object.entries(columns).map(([title, cell]) => ({
     title: title.replace('>', ''),
     kind: title.startsWith('>') ? 'number' : title === 'Actions' ? 'actions' : '',

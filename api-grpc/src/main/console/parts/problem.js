@@ -32,7 +32,7 @@ const SUBJECTS = {
 export const headline = ({ nodes, message }) => `${nodes.length ? `${nodes.join(', ')}: ` : ''}${visible(message)}`;
 
 /** @param {Finding} finding */
-export function problemLinks({ id, alert, nodes, subjects }) {
+function problemLinks({ id, alert, nodes, subjects }) {
   const [, page, title] = PAGES.find(([ids]) => ids.test(alert || id)) ?? [];
   const named = subjects.length ? subjects : nodes.map((node) => ({ kind: 'node', name: node }));
   return html`<span class="links">
@@ -52,6 +52,17 @@ function period({ since, ended }) {
   return html`${moment(since, true)}, for ${span((Date.parse(ended) - Date.parse(since)) / 1000)}; ended ${ago(ended)}`;
 }
 
+/** @param {Finding} finding */
+const label = (finding) =>
+  finding.ended ? badge('quiet', 'ended') : badge(toneOf(finding), finding.severity === 'ADVICE' ? 'notice' : finding.severity);
+
+/**
+ * The short form: the cause, its first evidence, and where to look.
+ * @param {Finding} finding
+ */
+export const problemLine = (finding) =>
+  html`${label(finding)} <strong>${headline(finding)}</strong> ${visible(finding.details[0] ?? '')} ${problemLinks({ ...finding, alert: '' })}`;
+
 /**
  * @param {Finding[]} all
  * @param {number} [detailsMax] lines of evidence for each
@@ -64,11 +75,10 @@ export const problemList = (all, detailsMax) =>
  * @param {number | undefined} detailsMax
  */
 function problem(finding, detailsMax) {
-  const { severity, effect, fix, ended } = finding;
+  const { effect, fix, ended } = finding;
   const details = finding.details.slice(0, detailsMax);
-  const label = ended ? badge('quiet', 'ended') : badge(toneOf(finding), severity === 'ADVICE' ? 'notice' : severity);
   return html`<li>
-    <p>${label} <strong>${headline(finding)}</strong> <span class="quiet">${period(finding)}</span></p>
+    <p>${label(finding)} <strong>${headline(finding)}</strong> <span class="quiet">${period(finding)}</span></p>
     ${details.length ? html`<ul class="evidence">${details.map((each) => html`<li>${visible(each)}</li>`)}</ul>` : ''}
     ${effect ? html`<p><span class="term">Effect</span> ${visible(effect)}</p>` : ''}
     ${fix && !ended ? html`<p><span class="term">Next step</span> ${visible(fix)}</p>` : ''}

@@ -45,8 +45,16 @@ export const nodeEvents = (events) =>
     nodes: [...new Set(run.map((each) => each.node))].sort(),
   }));
 
-/** @param {Finding} finding whether the nodes' events already cover it */
-export const isNodeEvent = ({ id }) => id === 'CarillonNodeDown';
+/**
+ * Whether the nodes' events already tell of a problem. They omit a healed partition, which leaves no gap in the history.
+ * @param {Finding} finding
+ * @param {History_Event[]} events
+ */
+export const isCovered = ({ id, nodes, since = '' }, events) =>
+  id === 'CarillonNodeDown' &&
+  events.some(
+    (each) => each.kind === 'DOWN' && nodes.includes(each.node) && Math.abs(Date.parse(each.time ?? '') - Date.parse(since)) < 60_000,
+  );
 
 /**
  * @param {History_Event[]} events
@@ -61,10 +69,10 @@ export function changesOf(events, ended, audit) {
     text: html`${nodes.map((each, i) => html`${i ? ', ' : ''}${nodeLink(each)}`)} ${text}`,
   }));
   const ofProblems = ended
-    .filter((each) => !isNodeEvent(each))
+    .filter((each) => !isCovered(each, events))
     .map((each) => {
       const seconds = (Date.parse(each.ended ?? '') - Date.parse(each.since ?? '')) / 1000;
-      const text = html`<a href="#/problems">Ended${seconds ? ` after ${span(seconds)}` : ''}</a>: ${headline(each)}`;
+      const text = html`<a href="#/problems">Ended${seconds ? ` after ${span(seconds)}` : ''}.</a> ${headline(each)}`;
       return { time: each.ended ?? '', tone: 'good', text };
     });
   const done = audit.filter((each) => succeeded(each) && !/^Log(In|Out)$/.test(each.call));

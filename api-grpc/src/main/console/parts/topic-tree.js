@@ -94,7 +94,7 @@ export class TopicLevel {
 
   /** @returns {unknown} */
   render(liveTopics = [...this.#tree.live.values.keys()]) {
-    if (!this.#pager.page) return html`<p class="quiet">Loading…</p>`;
+    if (!this.#pager.page) return html`<p class="quiet loading">Loading…</p>`;
     const own = liveTopics.filter((each) =>
       this.#search ? matches(this.#search, each) : each.startsWith(this.#prefix),
     );

@@ -66,7 +66,7 @@ public final class HistoryRecorder implements AutoCloseable {
         long step = (now - COLLECT_SECOND) / Series.STEP_SECONDS;
         if (step != collectedStep) {
             collectedStep = step;
-            runUnlessBusy(collecting, () -> peers.collect(now));
+            runUnlessBusy(collecting, () -> peers.collect(this::now));
             runUnlessBusy(saving, this::save);
         }
     }

@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Copies the points of the other nodes while they run, so that no failure takes them away. Blocks.
@@ -25,7 +26,7 @@ record PeerHistories(NodeFanOut nodes, ClusterHistory history, Consumer<NodeHist
     /** Two copies of a series differ by this many points because nodes poll at different times. */
     private static final int LAG_POINTS_MAX = 3;
 
-    void collect(long now) {
+    void collect(LongSupplier now) {
         List<String> names = nodes.names();
         Map<String, Map<String, Integer>> sizes = new ConcurrentHashMap<>();
         sizes.put(nodes.self(), Map.of());
@@ -39,7 +40,7 @@ record PeerHistories(NodeFanOut nodes, ClusterHistory history, Consumer<NodeHist
         sizes.forEach(this::fillGaps);
         Set<String> missing = new HashSet<>(names);
         missing.removeAll(sizes.keySet());
-        history.endRound(now, sizes.keySet(), missing);
+        history.endRound(now.getAsLong(), sizes.keySet(), missing);
     }
 
     private void poll(String peer, Map<String, Map<String, Integer>> sizes) {

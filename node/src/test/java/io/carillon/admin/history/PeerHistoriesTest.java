@@ -79,13 +79,13 @@ final class PeerHistoriesTest {
         ClusterHistory history = new ClusterHistory();
         var peers = new PeerHistories(new NodeFanOut(new Nodes()), history, history::add);
 
-        peers.collect(NOW);
+        peers.collect(() -> NOW);
         History sum = history.sum(GetHistoryRequest.getDefaultInstance(), NOW);
         assertEquals(samples(111), sum.getSamplesList());
         assertEquals(List.of("dead"), sum.getMissingNodesList());
 
         pointsSent.set(0);
-        peers.collect(NOW + 5);
+        peers.collect(() -> NOW + 5);
         assertEquals(0, pointsSent.get());
     }
 }
