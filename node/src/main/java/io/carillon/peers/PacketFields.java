@@ -30,8 +30,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The packets that pass between a client and its durable session. Unlike on the wire of MQTT an
- * expiry is a moment and not a time that is left, so that it does not grow on the way.
+ * Encodes the packets between a client's node and its durable session. Unlike in MQTT, an expiry is
+ * an absolute time rather than an interval, so that time in transit does not extend it.
  */
 final class PacketFields {
     private static final int PUBLISH = 1;
@@ -191,7 +191,7 @@ final class PacketFields {
         };
     }
 
-    /** 0 for a PUBLISH that nobody acknowledges. */
+    /** The identifier is 0 for a QoS 0 PUBLISH. */
     static int getPacketId(FieldReader in) {
         return in.getInt(0, 65_535);
     }

@@ -27,8 +27,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The bytes of messages between nodes. The first is the kind of message; a release that changes a
- * kind gives it a new number and goes on reading the old one. Any thread.
+ * Encodes messages between nodes. The first byte is the kind of message. A release that changes an
+ * encoding assigns a new kind, and continues to read the old one. Thread-safe.
  */
 public final class PeerCodec {
     private static final int PUBLISHING = 10;
@@ -52,7 +52,7 @@ public final class PeerCodec {
 
     private static final int SMALL_BYTES = 64;
 
-    /** Beside the QoS of a retained message. */
+    /** A flag in the QoS byte of a retained message: its author follows. */
     private static final int AUTHOR = 4;
 
     private PeerCodec() {}
@@ -82,9 +82,9 @@ public final class PeerCodec {
     }
 
     /**
-     * The message of these bytes.
+     * Decodes a message.
      *
-     * @throws UnreadableMessage if they are of a kind that this release does not know, or damaged
+     * @throws UnreadableMessage if it is corrupt, or of a kind that this release does not know
      */
     public static PeerMessage decode(byte[] bytes) throws UnreadableMessage {
         try {
@@ -175,7 +175,7 @@ public final class PeerCodec {
         return new RetainedRows(rows, shards, after);
     }
 
-    /** Numbers that mostly follow each other: a byte each then. */
+    /** Delta-encodes the numbers. They are mostly consecutive, and then take one byte each. */
     private static void putAscending(FieldWriter out, List<Long> numbers) {
         out.putNumber(numbers.size());
         long before = 0;
@@ -210,7 +210,7 @@ public final class PeerCodec {
         return shards;
     }
 
-    /** Bytes that cannot be the fields of a message. */
+    /** Thrown if a message's fields can't be decoded. */
     private static final class Damaged extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

@@ -22,10 +22,11 @@ public sealed interface PeerMessage
 
     /**
      * A publication for one node: for shards that it leads, for its transient subscribers, or both.
-     * It crosses once, whatever it is for.
+     * It is sent once, however many parts it has.
      *
-     * @param receipt the number under which {@link Stored} answers, or 0 if nobody waits
-     * @param sender what the sending start of a node calls itself; see {@link ShardMessage.Order}
+     * @param receipt the number that the {@link Stored} response refers to, or 0 if none is
+     *     expected
+     * @param sender identifies the sending node's incarnation; see {@link ShardMessage.Order}
      */
     record Publishing(long receipt, long sender, Publication publication, List<Part> parts)
             implements PeerMessage {
@@ -34,7 +35,7 @@ public sealed interface PeerMessage
         }
     }
 
-    /** Publications that one turn of the sender has for a node, in their order. */
+    /** The publications for one node from one turn of the sender, in order. */
     record Publishings(List<Publishing> all) implements PeerMessage {}
 
     /**
@@ -53,19 +54,20 @@ public sealed interface PeerMessage
             long first,
             boolean again,
             long epoch) {
-        /** In place of a shard: the transient subscribers of the node itself. */
+        /** A pseudo shard number for the node's transient subscribers. */
         public static final int TRANSIENTS = -1;
 
-        /** Its place among what the sender sends there, or null if it may be lost. */
+        /** Returns its position in the sender's stream, or null if it is sent at most once. */
         public ShardMessage.@Nullable Order order(long sender) {
             return number == 0 ? null : new ShardMessage.Order(sender, number, first);
         }
 
         /**
-         * The shard message that the shard gets. Its publication has a number by which the shard
-         * knows it again: that of an exactly-once session, whoever sends it, or else that of this
-         * way. No other way has it: it goes along if a member of a shared subscription has left,
-         * and the message is sent on to another shard, which counts what comes by its own way.
+         * Creates the message for the shard. Its publication carries a sequence number for
+         * deduplication: that of its QoS 2 session if it has one, or else that of this stream. The
+         * stream's source must be unique, because the number travels with the message if a member
+         * of a shared subscription leaves and it is forwarded to another shard, which also
+         * deduplicates its own streams.
          */
         public ShardMessage shardMessage(Publication publication, long sender) {
             ShardMessage.Order order = order(sender);
@@ -79,7 +81,7 @@ public sealed interface PeerMessage
                     epoch);
         }
 
-        /** What numbers this way: below 0, and, but by luck, like nothing else that numbers. */
+        /** Returns this stream's source ID: negative, and unique with high probability. */
         private long source(long sender) {
             return sender + (shard + 1) * 0x9E3779B97F4A7C15L | Long.MIN_VALUE;
         }
@@ -100,7 +102,7 @@ public sealed interface PeerMessage
         }
     }
 
-    /** All of these {@link Publishing}s are stored, by their receipts. */
+    /** Acknowledges that the {@link Publishing}s with these receipts are stored. */
     record AllStored(List<Long> receipts) implements PeerMessage {
         public AllStored {
             receipts = List.copyOf(receipts);
@@ -110,10 +112,10 @@ public sealed interface PeerMessage
     // Retained messages.
 
     /**
-     * Asks for a page of the retained messages that match.
+     * Requests a page of the retained messages that match a filter.
      *
-     * @param shards those to read, the next one first; as many as the asked node leads are read
-     * @param after the topic behind which to go on in the first of them, or null
+     * @param shards the shards to read, in order; the receiver reads as many as it leads
+     * @param after the topic after which to continue in the first shard, or null
      */
     record AskRetained(String filter, List<Integer> shards, @Nullable String after)
             implements PeerMessage {
@@ -125,9 +127,9 @@ public sealed interface PeerMessage
     /**
      * A page of retained messages.
      *
-     * @param shards those that are left to read; all that were asked for if the node leads not even
+     * @param shards the shards that remain to be read; all requested ones if the node does not lead
      *     the first
-     * @param after as in {@link AskRetained}, for what is left
+     * @param after as in {@link AskRetained}, for the next request
      */
     record RetainedRows(List<RetainedRow> rows, List<Integer> shards, @Nullable String after)
             implements PeerMessage {

@@ -11,15 +11,15 @@ public interface Peers {
     NodeId self();
 
     /**
-     * Whether a node may serve clients: it is a member of the cluster, reached or not, or was one
-     * and may not know that it is none any more.
+     * Returns true if a node may be serving clients: it is a member of the cluster, reachable or
+     * not, or a former member that may not know that it was removed.
      */
     boolean mayServe(NodeId node);
 
-    /** Tells a node; false if it is not known, or too much waits for it already. */
+    /** Sends a message reliably. Returns false if the node is unknown or its link is full. */
     boolean tell(NodeId to, PeerMessage message);
 
-    /** Tells a node what may be lost: when the way to it is down or full, it is. */
+    /** Sends a message at most once. It is dropped if the link is down or full. */
     void tellOnce(NodeId to, PeerMessage message);
 
     /** Completes, on any thread, once the responsive nodes have the publications sent so far. */

@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of {@link Publishings}, written as the publications come. A batch refers to nothing
- * outside itself, so it may be lost. One thread.
+ * Encodes {@link Publishings} incrementally. A batch is self-contained, so losing one does not
+ * affect the next. Not thread-safe.
  */
 public final class PublishingBatch {
     private static final int FIRST_BYTES = 256;
@@ -33,7 +33,7 @@ public final class PublishingBatch {
         return out.length();
     }
 
-    /** Nothing may be added after it. */
+    /** Finishes the batch. Nothing may be added afterwards. */
     public byte[] toBytes() {
         return out.putFlag(false).toBytes();
     }

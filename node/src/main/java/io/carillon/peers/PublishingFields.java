@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Publications between nodes. */
+/** Encodes publications between nodes. */
 final class PublishingFields {
     /** In place of the QoS: the QoS and the arrival time follow. From feature level 3 on. */
     private static final int TIMED = 3;
@@ -61,9 +61,9 @@ final class PublishingFields {
     private PublishingFields() {}
 
     /**
-     * Writes a publication without what it shares with the one before it.
+     * Writes a publication, omitting the fields that it shares with the previous one.
      *
-     * @param before of the same sender, or null
+     * @param before the same sender's previous publication, or null
      */
     static void put(
             FieldWriter out,
@@ -246,7 +246,7 @@ final class PublishingFields {
         return publishing == null ? null : publishing.publication().message().topic();
     }
 
-    /** What has no number, or no other one than that of its way, goes by the connection. */
+    /** The attachment orders a retained or unnumbered message among its client's connections. */
     private static boolean needsAttachment(@Nullable PublishSequence sequence, boolean retain) {
         return retain || sequence == null;
     }

@@ -45,7 +45,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The bytes of {@link SessionMessage}s, with their kind in front. */
+/** Encodes {@link SessionMessage}s, each preceded by its kind. */
 final class SessionFields {
     private static final int ATTACH = 1;
     private static final int DETACH = 2;
@@ -182,12 +182,12 @@ final class SessionFields {
     }
 
     /**
-     * The message behind its kind.
+     * Decodes a message whose kind has been read.
      *
-     * @throws UnreadableMessage if it is of none of these kinds
+     * @throws UnreadableMessage if the kind is unknown
      */
     static SessionMessage get(int kind, FieldReader in) throws UnreadableMessage {
-        long connection = in.getNumber(); // or a call
+        long connection = in.getNumber(); // or the number of a call
         return switch (kind) {
             case ATTACH, PRESENCE_ATTACH -> getAttach(kind, connection, in);
             case REATTACH, PRESENCE_REATTACH ->

@@ -13,9 +13,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message between the node of a connection and the one that leads the shard of its client id.
- * Both name the connection by a number of its node, which is new each time that the connection is
- * announced to a leader: what still comes under an older one is void.
+ * A message between a connection's node and the leader of its client ID's shard. The connection is
+ * identified by a number that its node assigns each time it announces the connection to a leader.
+ * Messages with an older number are obsolete.
  */
 public sealed interface SessionMessage extends PeerMessage {
     /** To the leader. */
@@ -28,18 +28,20 @@ public sealed interface SessionMessage extends PeerMessage {
         long connection();
     }
 
-    /** About all connections of a node to a shard, by the number of a call. */
+    /**
+     * Concerns all of a node's connections to a shard. A call number matches responses to requests.
+     */
     sealed interface OfShard extends SessionMessage {
         long call();
     }
 
-    /** A new leader's question to all nodes, and their answer. */
+    /** A new leader's request to all nodes, or a node's response. */
     sealed interface ReattachRound extends OfShard {}
 
-    /** A node's question to all leaders, and their answer. */
+    /** A node's request to all leaders, or a leader's response. */
     sealed interface Audit extends OfShard {}
 
-    /** A connection asks to be the one of its client id; see {@code AttachRequest}. */
+    /** A connection asks to be attached to its client ID's session; see {@code AttachRequest}. */
     record Attach(
             long connection,
             String clientId,
@@ -82,7 +84,7 @@ public sealed interface SessionMessage extends PeerMessage {
     /** Precedes {@link Attached}; see {@link WillCopy}. From feature level 5. */
     record RelayWill(long connection, WillCopy will) implements ToConnection {}
 
-    /** The client is in. */
+    /** The connection is accepted. */
     record Attached(
             long connection,
             long attachment,
@@ -92,8 +94,9 @@ public sealed interface SessionMessage extends PeerMessage {
             implements ToConnection {}
 
     /**
-     * The client is not let in; with {@code USE_ANOTHER_SERVER}: nothing more comes from this node,
-     * which may be because it doesn't lead, and the connection is to announce itself again.
+     * The connection is refused. {@code USE_ANOTHER_SERVER} means that this node will send nothing
+     * more for it, for example because it is not the leader, and that the connection must announce
+     * itself again.
      */
     record Refused(long connection, ReasonCode reason, String cause) implements ToConnection {}
 
@@ -107,24 +110,27 @@ public sealed interface SessionMessage extends PeerMessage {
     /** Confirms {@link SessionCommand.Recheck#PAUSE}. */
     record Paused(long connection) implements ToConnection {}
 
-    /** That the connection has ended is durable. */
+    /** Confirms that the end of the connection is durable. */
     record Detached(long connection) implements ToConnection {}
 
-    /** The leader of the shard asks whether it was told of all connections. */
+    /** The shard's leader asks a node to confirm that it has announced all its connections. */
     record ReattachCall(long call, int shard) implements ReattachRound {}
 
-    /** All connections are announced, by what was told before; see {@link ReattachCall}. */
+    /** The earlier messages have announced all connections; see {@link ReattachCall}. */
     record AllAnnounced(long call, int shard) implements ReattachRound {}
 
     /**
-     * A node that others may have given up asks the leader of the shard which of its connections,
-     * announced before, are in still.
+     * A node that others may have considered failed asks the shard's leader which of its announced
+     * connections are still attached.
      */
     record AuditRequest(long call, int shard) implements Audit {}
 
-    /** Those that are not were told to close; see {@link AuditRequest}. */
+    /**
+     * All connections that are no longer attached have been told to close; see {@link
+     * AuditRequest}.
+     */
     record AuditDone(long call, int shard) implements Audit {}
 
-    /** The connection is to end. */
+    /** Closes the connection. */
     record Close(long connection, ReasonCode reason, String cause) implements ToConnection {}
 }

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
  * said itself that it leads: it takes commands from then on. On its lane.
  */
 public interface ShardLeaders {
-    /** How many shards there are. */
+    /** Returns the number of shards. */
     int count();
 
-    /** The leader, this node perhaps, or null while none is known. */
+    /** Returns the leader, which may be this node, or null while none is known. */
     @Nullable NodeId leader(int shard);
 
     /** The {@link io.carillon.cluster.Epoch#number} of the leader, or 0 if it is unknown. */
@@ -19,14 +19,14 @@ public interface ShardLeaders {
         return 0;
     }
 
-    /** Hears of each new leader, and of the loss of one. */
+    /** Registers a listener for new and lost leaders. */
     void listen(Listener listener);
 
-    /** Hears who leads. */
+    /** Notified of leader changes. */
     @FunctionalInterface
     interface Listener {
         /**
-         * The leader has changed, or leads anew under a later epoch after another did.
+         * The leader has changed, or the same node leads again in a later epoch.
          *
          * @param leader null while none is known
          */

@@ -1,6 +1,6 @@
 package io.carillon.peers;
 
-/** A message of another node that this release cannot read. */
+/** Thrown for a message from another node that this release cannot read. */
 public final class UnreadableMessage extends Exception {
     private static final long serialVersionUID = 1L;
 

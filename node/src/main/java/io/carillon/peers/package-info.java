@@ -1,9 +1,9 @@
 /**
- * What crosses between the nodes of a cluster in MQTT's own words: connections and the sessions
- * that another node leads, publications for shards and subscribers elsewhere, retained messages.
+ * MQTT-level messages between the nodes of a cluster: for connections whose sessions another node
+ * leads, for publications to remote shards and subscribers, and for retained messages.
  *
- * <p>{@link io.carillon.peers.PeerMessage} are the messages, {@link io.carillon.peers.PeerCodec}
- * their bytes. Which node gets what is decided elsewhere.
+ * <p>{@link io.carillon.peers.PeerMessage} defines the messages, and {@link
+ * io.carillon.peers.PeerCodec} encodes them. The subpackages decide which node gets what.
  */
 @NullMarked
 package io.carillon.peers;

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The packet identifiers that a client was done with last, with its reason codes: as many as a
- * session may be done with before that is durable. Grows on demand.
+ * The packet identifiers that a client completed most recently, with their reason codes. It holds
+ * as many as a session can complete before that becomes durable. Grows on demand.
  */
 final class CompletedIds {
     private static final int FIRST_PLACES = 16;

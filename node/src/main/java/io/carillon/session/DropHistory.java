@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last {@value #SIZE} decisions against a client, for those who ask why something did not
- * arrive. Made by the first one: most clients never have any. For one thread.
+ * A client's last {@value #SIZE} drops, which explain why a message did not arrive. Created at the
+ * first drop, since most clients have none. Not thread-safe.
  */
 public final class DropHistory {
     private static final int SIZE = 16;
@@ -15,7 +15,7 @@ public final class DropHistory {
     private final @Nullable DropRecord[] ring = new @Nullable DropRecord[SIZE];
     private int newest;
 
-    /** Adds one; it is counted with the newest if it only repeats that. */
+    /** Records a drop. One that equals the newest record only increments its count. */
     public DropRecord add(String name, QoS qos, DropRecord.Reason reason, long nowMillis) {
         String topic = DropRecord.shortened(name);
         DropRecord last = ring[newest];
@@ -30,7 +30,7 @@ public final class DropHistory {
         return added;
     }
 
-    /** Those that are remembered of a client, newest first. */
+    /** Returns a client's records, newest first. The history may be null. */
     public static List<DropRecord> newestFirst(@Nullable DropHistory dropHistory) {
         return dropHistory == null ? List.of() : dropHistory.newestFirst();
     }

@@ -1,20 +1,20 @@
 package io.carillon.session;
 
-/** Hears of messages that a client does not get. Called by the session's own thread. */
+/** Notified of messages that are dropped for a client. Called on the session's thread. */
 @FunctionalInterface
 public interface DropListener {
 
     /** The reason why a message is dropped. */
     enum Cause {
-        /** The queue of the client is full. */
+        /** The client's queue is full. */
         QUEUE_FULL,
-        /** Its expiry passed while it waited. */
+        /** It expired in the queue. */
         EXPIRED,
-        /** It exceeds the largest packet that the client takes. */
+        /** It exceeds the client's Maximum Packet Size. */
         TOO_LARGE,
         /** It has QoS 0 and the client does not read fast enough. */
         SLOW_READER,
-        /** The client may no longer get messages of its topic. */
+        /** The client is no longer authorized to receive its topic. */
         NOT_ALLOWED,
         /** The client keeps disconnecting on a control character in its topic. */
         POISON_TOPIC

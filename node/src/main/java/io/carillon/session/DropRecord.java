@@ -3,29 +3,29 @@ package io.carillon.session;
 import io.carillon.mqtt.packet.QoS;
 
 /**
- * The reason why a client did not get what it might expect. Immutable.
+ * Records why a client did not get a message or a subscription. Immutable.
  *
- * @param topic of the message; of a subscription its filter; {@link #shortened}
- * @param times how often it happened in a row, at least once
- * @param lastMillis when it happened last, in milliseconds since the epoch
+ * @param topic the message's topic or the subscription's filter, {@link #shortened}
+ * @param times how many times it happened in a row, at least 1
+ * @param lastMillis when it last happened, in milliseconds since the epoch
  */
 public record DropRecord(String topic, QoS qos, Reason reason, long times, long lastMillis) {
-    /** The reason for the drop. Those of drops are named as in the metrics. */
+    /** The reason for the drop. Reasons that the metrics also count have the same label there. */
     public enum Reason {
         QUEUE_FULL("queue-full"),
         EXPIRED("expired"),
         TOO_LARGE("too-large"),
         SLOW_READER("slow-reader"),
-        /** It has QoS 0, and the client was away. */
+        /** It has QoS 0, and the client was offline. */
         OFFLINE("offline-qos0"),
-        /** It has QoS 0, and no node led the client's shard. */
+        /** It has QoS 0, and the client's shard had no leader. */
         NO_LEADER("no-leader-qos0"),
-        /** The disk is nearly full, or too much waits for it: the publisher was told. */
+        /** The disk is nearly full or overloaded, and the publisher got an error. */
         NOT_STORED("not-stored"),
-        /** The client may not publish there. */
+        /** The client is not authorized to publish to the topic. */
         NOT_AUTHORIZED("not-authorized"),
         SUBSCRIPTION_REFUSED("subscription-refused"),
-        /** The client may no longer get messages of that topic. */
+        /** The client is no longer authorized to receive the topic. */
         NOT_ALLOWED("not-allowed"),
 
         /** The same, but the message stays queued. */
@@ -45,7 +45,6 @@ public record DropRecord(String topic, QoS qos, Reason reason, long times, long 
             return label;
         }
 
-        /** The reason of a drop. */
         public static Reason of(DropListener.Cause cause) {
             return switch (cause) {
                 case QUEUE_FULL -> QUEUE_FULL;
@@ -60,17 +59,17 @@ public record DropRecord(String topic, QoS qos, Reason reason, long times, long 
 
     private static final int TOPIC_CHARS_MAX = 256;
 
-    /** The topic as it is remembered, for as long as a client's session lasts. */
+    /** Truncates a topic, because a record stays in memory as long as the session does. */
     public static String shortened(String topic) {
         return topic.length() <= TOPIC_CHARS_MAX ? topic : topic.substring(0, TOPIC_CHARS_MAX);
     }
 
-    /** The same once more. */
+    /** Returns a copy that counts one more occurrence. */
     DropRecord again(long nowMillis) {
         return new DropRecord(topic, qos, reason, times + 1, nowMillis);
     }
 
-    /** True if that would only repeat it. */
+    /** Returns true if the arguments describe a repetition of this record. */
     boolean matches(String otherTopic, QoS otherQos, Reason otherReason) {
         return reason == otherReason && qos == otherQos && topic.equals(otherTopic);
     }

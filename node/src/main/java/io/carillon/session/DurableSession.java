@@ -25,9 +25,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session that outlives its connection: subscriptions, queue, and what is under way in both
- * directions. It is changed on its shard's loop only, and every change that must survive leaves as
- * a record.
+ * A persistent session: its subscriptions, its queue, and the exchanges in flight in both
+ * directions. Modified only on its shard's loop. Every change that must survive a restart is
+ * appended as a record.
  */
 public final class DurableSession {
     private final Outbox outbox;
@@ -47,12 +47,15 @@ public final class DurableSession {
         this.inbound = new Inbound(row.session());
     }
 
-    /** A session that did not exist before. */
+    /** Creates a new session. */
     public static DurableSession opened(SessionRow row, QueueStore store, QueueLimits limits) {
         return new DurableSession(row, new Outbox(row.session(), store, limits));
     }
 
-    /** A session from its stored row; its subscriptions and exchanges follow by {@code restore}. */
+    /**
+     * Creates a session from its stored row. The {@code restore} methods then add its subscriptions
+     * and exchanges.
+     */
     public static DurableSession restored(SessionRow row, QueueStore store, QueueLimits limits) {
         boolean crashed = row.live();
         return new DurableSession(
@@ -60,7 +63,7 @@ public final class DurableSession {
                 new Outbox(row.session(), store, limits, row.sentSeq(), crashed, row.sentMax()));
     }
 
-    /** Takes back a stored subscription. */
+    /** Restores a stored subscription. */
     public void restore(SubscriptionRow stored) {
         put(stored.subscription());
         setReplay(stored.subscription().filter().text(), stored.replay());
@@ -70,12 +73,12 @@ public final class DurableSession {
         }
     }
 
-    /** Takes back the highest number that was ever given to a message of the client. */
+    /** Restores the highest sequence number ever assigned to one of the client's messages. */
     public void restore(long lastNumber) {
         inbound.restore(lastNumber);
     }
 
-    /** Takes back a stored exchange. */
+    /** Restores a stored exchange. */
     public void restore(int packetId, InboundRow exchange) {
         inbound.restore(packetId, exchange);
     }
@@ -97,7 +100,7 @@ public final class DurableSession {
         return inbound;
     }
 
-    /** Its subscriptions by the text of their filters; a view. */
+    /** Returns an unmodifiable view of its subscriptions, by filter. */
     public Map<String, Subscription> subscriptions() {
         return Collections.unmodifiableMap(subscriptions);
     }
@@ -173,12 +176,12 @@ public final class DurableSession {
         return subscriptions.values().stream().anyMatch(each -> each.filter().isShared());
     }
 
-    /** What its subscriptions take, as {@link SessionBytes} reckons. */
+    /** Returns the memory of its subscriptions, as estimated by {@link SessionBytes}. */
     public long subscriptionBytes() {
         return subscriptionBytes;
     }
 
-    /** What it takes, its will included, wherever that is; without its queue. */
+    /** Returns its estimated memory, including its will but not its queue. */
     public long bytes() {
         return bytesWithoutExchanges() + inbound.bytes();
     }
@@ -189,29 +192,28 @@ public final class DurableSession {
                 + subscriptionBytes;
     }
 
-    /** True once the session is gone; whatever still arrives for it is dropped. */
+    /** Returns true once the session has ended. Anything that still arrives for it is dropped. */
     public boolean ended() {
         return ended;
     }
 
-    /** The session is gone. */
     public void end() {
         ended = true;
         outbox.detach();
     }
 
-    /** The row is as given; what made it so is stored by another record, or later. */
+    /** Replaces the row in memory only. The change is stored by another record, or later. */
     public void replace(SessionRow newRow) {
         row = newRow;
     }
 
-    /** The row is saved as given. */
+    /** Replaces the row and appends the record that stores it. */
     public void save(SessionRow newRow, boolean opened, Effects effects) {
         row = newRow;
         effects.append(new SessionSaved(newRow, opened));
     }
 
-    /** A client is there; sending begins with the next {@link Outbox#sendQueued}. */
+    /** Attaches a connection. Sending starts with the next {@link Outbox#sendQueued}. */
     public void attach(int receiveMaximum) {
         outbox.attach(receiveMaximum);
         inbound.attached();
@@ -232,7 +234,7 @@ public final class DurableSession {
     }
 
     /**
-     * Takes a subscription, in place of one with the same filter [MQTT-3.8.4-3].
+     * Adds a subscription, replacing one with the same filter [MQTT-3.8.4-3].
      *
      * @return true if the filter is new
      */
@@ -275,11 +277,12 @@ public final class DurableSession {
         return before;
     }
 
-    /** Lets a subscription go; returns it, or null if there was none of that filter. */
+    /** Removes and returns the subscription with that filter, or returns null if there is none. */
     public @Nullable Subscription unsubscribe(String filter, Effects effects) {
         Subscription removed = subscriptions.get(filter);
         if (removed != null) {
-            // May be refused: then it must be found by who takes the session out of the trie.
+            // Append first: if that is refused, the subscription must remain, so that it is found
+            // when the session is removed from the trie.
             effects.append(new SubscriptionRemoved(row.session(), filter));
             subscriptions.remove(filter);
             if (access != null) {
@@ -294,9 +297,9 @@ public final class DurableSession {
     }
 
     /**
-     * A QoS 2 PUBLISH of the client.
+     * Handles a QoS 2 PUBLISH from the client.
      *
-     * @param picks where it goes for shared subscriptions if it is new
+     * @param picks the selected members of shared subscriptions, used if the message is new
      * @return the exchange under which to route it, or null if there is nothing to route
      */
     public Inbound.@Nullable Exchange publish(
@@ -304,12 +307,12 @@ public final class DurableSession {
         return inbound.publish(packet, picks, nowMillis, effects);
     }
 
-    /** The message of an exchange is stored, or refused. */
+    /** Called when an exchange's message has been stored or refused. */
     public void routed(Inbound.Exchange exchange, PublishOutcome outcome, Effects effects) {
         inbound.routed(exchange, outcome, effects);
     }
 
-    /** An acknowledgement of either direction. */
+    /** Handles an acknowledgement for an inbound or outbound message. */
     public void acknowledge(Packet packet, Effects effects) {
         OutboxSender sender = outbox.sender();
         if (packet instanceof Pubrel pubrel) {

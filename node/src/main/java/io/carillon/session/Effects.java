@@ -6,8 +6,8 @@ import io.carillon.record.Queued;
 import io.carillon.record.ShardRecord;
 
 /**
- * The effects of a session's event. The one that is called decides when: a packet that promises
- * something can only leave through {@link #sendAfterCommit}.
+ * Receives the side effects of a session's events, and decides when they happen. A packet that
+ * confirms a durable change must be sent through {@link #sendAfterCommit}.
  */
 public interface Effects {
     /** Appends a record to the shard's log. */
@@ -19,19 +19,21 @@ public interface Effects {
     /** Records for {@code explain} that the client won't get a message; {@link #left} follows. */
     void dropped(Queued queued, DropListener.Cause cause);
 
-    /** The subscriber has the message of an entry (PUBREC): its identifier is still needed. */
+    /**
+     * The subscriber has received the message (PUBREC). Only its packet identifier is still needed.
+     */
     void released(long session, long seq);
 
-    /** Sends a packet now: it promises nothing that a crash could break. */
+    /** Sends a packet at once. It must confirm nothing that a crash could undo. */
     void send(Packet packet);
 
     /** Sends a packet once every record appended so far is durable. */
     void sendAfterCommit(Packet packet);
 
-    /** Ends the connection: the client broke the protocol. */
+    /** Closes the connection because of a protocol violation. */
     void violation(ReasonCode reason, String cause);
 
-    /** True while the connection can't take more packets. */
+    /** Returns true while the connection can't accept more packets. */
     boolean congested();
 
     /** True if the client never had the permission for this entry, or lost it too long ago. */

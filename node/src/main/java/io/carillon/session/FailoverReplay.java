@@ -16,22 +16,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks, at the connection, what it and its client's durable session owe each other: in a cluster
- * the leader of the session may change under it. The next leader knows only what is durable, and
- * begins as after a crash; this makes up for the difference, so that the client gets no packet
- * twice and none is missing [MQTT-4.4.0-1].
+ * Hides a change of the session's leader from a connected client. The new leader knows only the
+ * durable state, and starts as if after a crash. So the connection tracks the open exchanges in
+ * both directions, and ensures that the client gets no packet twice and misses none [MQTT-4.4.0-1].
  *
- * <ul>
- *   <li>What the leader sends again and the client has is not sent to it; if the client has
- *       answered it already, it is answered here.
- *   <li>What the client sent and was not answered is told to the next leader again, in its order.
- * </ul>
+ * <p>A packet that the leader retransmits and the client already has is not forwarded. If the
+ * client has acknowledged it, the acknowledgement is repeated from here. The client's unanswered
+ * packets are sent to the new leader again, in order.
  *
- * Bounded by the receive maximum of both sides, the subscriptions under way, and the messages that
- * a session may be done with before that is durable. For one thread.
+ * <p>Memory is bounded by both sides' Receive Maximum, the pending subscriptions, and the messages
+ * that a session can complete before that becomes durable. Not thread-safe.
  */
 public final class FailoverReplay {
-    /** The way to the session. */
+    /** Sends to the session's leader. */
     public interface ToSession {
         void forward(Packet packet);
 
@@ -44,12 +41,12 @@ public final class FailoverReplay {
     private int newestId;
     private final Unanswered unanswered = new Unanswered();
 
-    /** What was sent to the client and is not done, by packet identifier. */
+    /** The incomplete messages sent to the client, by packet identifier. */
     private final Map<Integer, Sent> sent = new HashMap<>();
 
     private final CompletedIds done;
 
-    /** What the client is done with, and the leader may not know since it is new. */
+    /** Messages that the client has completed, of which a new leader may not know. */
     private final Map<Integer, ReasonCode> doneBefore = new HashMap<>(0);
 
     /** Once a message was withheld, a leader may send it before those that it repeats. */
@@ -61,14 +58,17 @@ public final class FailoverReplay {
         PUBREC,
         PUBREL,
         PUBCOMP,
-        /** The client has done its part: what the leader still sends is answered for it. */
+        /**
+         * The client has completed the exchange. The leader's remaining packets are answered from
+         * here.
+         */
         NOTHING
     }
 
     private static final class Sent {
         private Due due;
 
-        /** Whether it was sent by this leader, not only by an earlier one. */
+        /** Whether the current leader has sent it, rather than only an earlier one. */
         private boolean current = true;
 
         Sent(Due due) {
@@ -77,9 +77,9 @@ public final class FailoverReplay {
     }
 
     /**
-     * A connection that has just been attached.
+     * Starts tracking a newly attached connection.
      *
-     * @param isNew true if the session began with this connection: nothing was sent before
+     * @param isNew true if the session began with this connection, so that nothing was sent before
      * @param inflightMax how many messages may be in flight to the client
      */
     public FailoverReplay(ToSession session, boolean isNew, int inflightMax) {
@@ -95,9 +95,11 @@ public final class FailoverReplay {
         done.raiseMax(GrowingWindow.sentMax(ceiling));
     }
 
-    // What the client sends.
+    // Packets from the client.
 
-    /** A packet of the client; true if the session is to get it now. */
+    /**
+     * Tracks a packet from the client. Returns true if it should be forwarded to the session now.
+     */
     public boolean fromClient(Packet packet) {
         return switch (packet) {
             case Publish publish -> unanswered.add(publish);
@@ -112,18 +114,19 @@ public final class FailoverReplay {
         };
     }
 
-    /** SUBSCRIBE of the client. */
+    /** Tracks a SUBSCRIBE from the client. */
     public void fromClient(SubscribeCommand command) {
         unanswered.add(command);
     }
 
     /**
-     * An answer that ends an exchange; a leader that has not sent the message yet is told later.
+     * Handles the final acknowledgement of an exchange. It is deferred if the current leader has
+     * not sent the message yet.
      */
     private boolean ends(int packetId, Due due, ReasonCode reason) {
         Sent exchange = sent.get(packetId);
         if (exchange == null || exchange.due != due) {
-            return true; // the session knows what to make of it
+            return true; // the session handles unexpected acknowledgements
         }
         sent.remove(packetId);
         done.add(packetId, reason);
@@ -154,14 +157,19 @@ public final class FailoverReplay {
         return exchange.current;
     }
 
-    /** What the answers to come stand for, in bytes: more should not be taken above a limit. */
+    /**
+     * Returns the size of the unanswered requests. Above a limit, the connection should stop
+     * reading.
+     */
     public long unansweredBytes() {
         return unanswered.bytes();
     }
 
-    // What the session sends.
+    // Packets from the session.
 
-    /** A packet of the session, as the client is to get it; null if it is not for the client. */
+    /**
+     * Returns a packet from the session as it should be sent to the client, or null to suppress it.
+     */
     public @Nullable Packet fromSession(Packet packet) {
         return switch (packet) {
             case Publish publish -> publish.qos().acknowledged() ? publish(publish) : publish;
@@ -176,7 +184,7 @@ public final class FailoverReplay {
         if (!packet.dup() && reordered) {
             doneBefore.remove(packetId);
         } else if (!packet.dup()) {
-            doneBefore.clear(); // all that may have been sent before comes first
+            doneBefore.clear(); // retransmissions precede all new messages
         } else if (isKnown(packet)) {
             return null;
         }
@@ -185,7 +193,10 @@ public final class FailoverReplay {
         return packet.dup() && isNew ? packet.withDup(false) : packet;
     }
 
-    /** True if the client has this message already; who sends it again is answered if possible. */
+    /**
+     * Returns true if the client already has this message, and acknowledges the retransmission if
+     * possible.
+     */
     private boolean isKnown(Publish packet) {
         int packetId = packet.packetId();
         Sent exchange = sent.get(packetId);
@@ -214,7 +225,7 @@ public final class FailoverReplay {
         return true;
     }
 
-    /** True if the client is to get it. */
+    /** Returns true if the PUBREL should be sent to the client. */
     private boolean pubrel(Pubrel packet) {
         int packetId = packet.packetId();
         Sent exchange = sent.get(packetId);
@@ -246,9 +257,9 @@ public final class FailoverReplay {
         session.forward(new Pubcomp(packetId));
     }
 
-    // The change.
+    // Failover.
 
-    /** Another leader has taken over: tells it what the one before did not answer. */
+    /** Resends the unanswered requests to a new leader. */
     public void leaderChanged() {
         sent.values().forEach(each -> each.current = false);
         if (reordered) {

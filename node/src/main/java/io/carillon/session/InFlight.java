@@ -6,9 +6,9 @@ import io.carillon.mqtt.packet.Topic;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A place in the send window; taken and freed again and again. */
+/** A reusable slot in the send window. */
 final class InFlight {
-    /** The packet that the client owes next. */
+    /** The packet that is expected from the client next. */
     enum Awaits {
         PUBACK,
         PUBREC,
@@ -29,7 +29,10 @@ final class InFlight {
     private boolean exactlyOnce;
     private @Nullable Delivery delivery;
 
-    /** Takes the place; {@code turn} grows with each message, so that the order is not lost. */
+    /**
+     * Occupies the slot. {@code turn} increases with each message, and records the order of
+     * sending.
+     */
     void take(int packetId, long turn, Delivery delivery) {
         this.packetId = packetId;
         this.sharedBytes = delivery.share() == null ? 0 : delivery.message().bytes();
@@ -38,7 +41,7 @@ final class InFlight {
         this.delivery = delivery;
     }
 
-    /** The client has the message: what is left is the end of the exchange. */
+    /** Drops the message once the client has received it (PUBREC). Only PUBCOMP is outstanding. */
     void release() {
         delivery = null;
     }
@@ -78,7 +81,7 @@ final class InFlight {
         return delivery == null ? Awaits.PUBCOMP : Awaits.PUBREC;
     }
 
-    /** What was sent; not after {@link #release}. */
+    /** Returns the message that was sent. Must not be called after {@link #release}. */
     Delivery delivery() {
         return Objects.requireNonNull(delivery);
     }

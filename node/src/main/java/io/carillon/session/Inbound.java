@@ -39,10 +39,10 @@ public final class Inbound {
     /** Null until a message is refused. */
     private @Nullable RefusedPublishes refused;
 
-    /** How many were taken back and did not come again yet. */
+    /** The number of restored exchanges whose PUBLISH has not been retransmitted yet. */
     private int restored;
 
-    /** The highest number of those that did. */
+    /** The highest sequence number among the retransmitted ones. */
     private long lastAgain;
 
     /** The connection began at an earlier leader, and does not repeat what that one answered. */
@@ -127,18 +127,21 @@ public final class Inbound {
             return attempt;
         }
 
-        /** What the message is called when it is routed. */
+        /** Returns the sequence number under which the message is routed. */
         public PublishSequence sequence() {
             return sequence;
         }
 
-        /** Where it goes for shared subscriptions: as often as it is routed. */
+        /**
+         * Returns the selected members of shared subscriptions, which are the same in each routing
+         * attempt.
+         */
         public List<SelectedMember> picks() {
             return picks;
         }
     }
 
-    /** Takes back what is stored: whether those messages were routed is not known. */
+    /** Restores a stored exchange. Whether its message was routed is unknown. */
     void restore(int packetId, InboundRow row) {
         PublishSequence sequence = new PublishSequence(session, row.number(), true);
         Exchange exchange = new Exchange(packetId, sequence, row.picks());
@@ -149,7 +152,7 @@ public final class Inbound {
         restore(row.number());
     }
 
-    /** The highest number that was ever given, or one below. */
+    /** Raises the highest sequence number ever assigned to at least this one. */
     void restore(long number) {
         lastNumber = Math.max(lastNumber, number);
         lastRestored = lastNumber;
@@ -171,7 +174,7 @@ public final class Inbound {
         bytes += SessionBytes.ofExchange(exchange.picks);
     }
 
-    /** Null if none of that identifier is open. */
+    /** Removes and returns the exchange with that identifier, or returns null. */
     private @Nullable Exchange close(int packetId) {
         Exchange closed = exchanges.remove(packetId);
         if (closed != null) {
@@ -180,7 +183,7 @@ public final class Inbound {
         return closed;
     }
 
-    /** What they take, as {@link SessionBytes} reckons. */
+    /** Returns the memory of the exchanges and refusals, as estimated by {@link SessionBytes}. */
     long bytes() {
         return bytes + (refused == null ? 0 : refused.bytes());
     }
@@ -232,11 +235,11 @@ public final class Inbound {
     }
 
     /**
-     * A QoS 2 PUBLISH came.
+     * Handles a QoS 2 PUBLISH.
      *
-     * @param picks where it goes for shared subscriptions if it is new
-     * @return the exchange if the message must be routed; null if it was, or is being, and PUBREC
-     *     is all that is due [MQTT-4.3.3-10]
+     * @param picks the selected members of shared subscriptions, used if the message is new
+     * @return the exchange if the message must be routed; null if it has been or is being routed,
+     *     so that only PUBREC is due [MQTT-4.3.3-10]
      */
     @Nullable Exchange publish(
             Publish packet, List<SelectedMember> picks, long nowMillis, Effects effects) {
@@ -258,7 +261,7 @@ public final class Inbound {
                 unanswered.add(known);
                 answer(effects);
             }
-            return null; // its first routing will answer, in its turn
+            return null; // the pending routing will send PUBREC, in order
         }
         Exchange exchange = known != null ? known : retry(packet, nowMillis, effects);
         if (exchange == null) {
@@ -281,7 +284,7 @@ public final class Inbound {
         exchange.state = State.ROUTING;
         unanswered.add(exchange);
         if (exchange.outcome != null) {
-            answer(effects); // a repeat: not before those that came earlier
+            answer(effects); // a retransmission, answered after earlier messages
             return null;
         }
         return exchange;
@@ -412,8 +415,8 @@ public final class Inbound {
     }
 
     /**
-     * The message of an exchange is stored wherever it must be, or is refused. Answers leave in the
-     * order of the PUBLISHes [MQTT-4.6.0-3].
+     * Called when an exchange's message is stored everywhere, or refused. PUBRECs are sent in the
+     * order of the PUBLISH packets [MQTT-4.6.0-3].
      */
     void routed(Exchange exchange, PublishOutcome outcome, Effects effects) {
         exchange.outcome = outcome;

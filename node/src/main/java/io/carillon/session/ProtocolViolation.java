@@ -3,8 +3,8 @@ package io.carillon.session;
 import io.carillon.mqtt.packet.ReasonCode;
 
 /**
- * A packet that is well formed and yet not allowed at this moment: the connection ends with it
- * [MQTT-4.13.1-1] [MQTT3-4.8.0-1]. The message names the cause. Has no stack trace.
+ * Thrown for a well-formed packet that is not allowed in the current state, which closes the
+ * connection [MQTT-4.13.1-1] [MQTT3-4.8.0-1]. The message gives the cause. Has no stack trace.
  */
 public final class ProtocolViolation extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -16,7 +16,7 @@ public final class ProtocolViolation extends RuntimeException {
         this.reason = reason;
     }
 
-    /** What DISCONNECT says. */
+    /** Returns the reason code for DISCONNECT. */
     public ReasonCode reason() {
         return reason;
     }

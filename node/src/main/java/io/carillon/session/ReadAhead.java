@@ -7,8 +7,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * The part of a stored queue that is in memory, as its client is soon to get it: the places up to
- * {@link #endSeq}, without those that were taken. What is further back is read in pages.
+ * The next messages of a stored queue, held in memory for sending: the positions before {@link
+ * #endSeq} that have not been taken. Later ones are read in pages.
  */
 final class ReadAhead {
     private static final int PAGE_ENTRIES = 128;
@@ -26,7 +26,7 @@ final class ReadAhead {
         this.store = store;
     }
 
-    /** Forgets all, and begins at this place. */
+    /** Discards all messages, and continues from this position. */
     void reset(long seq) {
         store.readAhead(-bytes);
         messages.clear();
@@ -34,7 +34,7 @@ final class ReadAhead {
         endSeq = seq;
     }
 
-    /** The place behind the last message that was read. */
+    /** Returns the position after the last message that was read. */
     long endSeq() {
         return endSeq;
     }
@@ -43,7 +43,7 @@ final class ReadAhead {
         return messages.isEmpty();
     }
 
-    /** The first one; there has to be one. */
+    /** Returns the first message, which must exist. */
     Queued first() {
         return messages.element();
     }
@@ -52,7 +52,7 @@ final class ReadAhead {
         count(-messages.remove().bytes());
     }
 
-    /** A new message, which is kept if nothing stored lies between, and there is room. */
+    /** Keeps a new message if it directly follows those in memory and there is space. */
     void offer(Queued queued) {
         boolean fits =
                 messages.size() < ENTRIES_MAX
@@ -64,7 +64,7 @@ final class ReadAhead {
         }
     }
 
-    /** Reads further messages below that place; false if there are none. */
+    /** Reads the next page of messages before that position. Returns false if there are none. */
     boolean readPage(long committedSeq) {
         if (endSeq >= committedSeq) {
             return false;
@@ -85,7 +85,7 @@ final class ReadAhead {
         store.readAhead(more);
     }
 
-    /** Leaves to the store what was not taken: it is read again. */
+    /** Frees the messages in memory. They will be read from the store again. */
     void forget() {
         if (!messages.isEmpty()) {
             reset(first().seq());
@@ -107,7 +107,7 @@ final class ReadAhead {
         }
     }
 
-    /** Takes out the first messages between two places, at most so many. */
+    /** Removes and returns up to {@code max} messages between two positions. */
     List<Queued> take(long fromSeq, long beforeSeq, int max) {
         List<Queued> taken = new ArrayList<>();
         for (Iterator<Queued> all = messages.iterator(); all.hasNext() && taken.size() < max; ) {

@@ -6,10 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The QoS 1 and 2 messages that a client has not acknowledged, at most its receive maximum
- * [MQTT-3.3.4-9] [MQTT-4.9.0-1]. A ring that packet identifiers index by their low bits; an
- * identifier whose place is taken is passed over. Grows on demand, so that a client without such
- * messages costs nothing.
+ * The QoS 1 and 2 messages that a client has not acknowledged, up to its Receive Maximum
+ * [MQTT-3.3.4-9] [MQTT-4.9.0-1]. It is a ring indexed by the low bits of the packet identifier; an
+ * identifier whose slot is occupied is skipped. Grows on demand, so that it costs nothing for a
+ * client without such messages.
  */
 final class SendWindow {
     private static final int PACKET_ID_MAX = 65_535;
@@ -24,7 +24,7 @@ final class SendWindow {
     /** So many messages fit whatever their size. */
     private final int guaranteed;
 
-    /** None, or a power of two. */
+    /** Its length is zero or a power of two. */
     private InFlight[] places = NO_PLACES;
 
     private int size;
@@ -42,8 +42,8 @@ final class SendWindow {
     }
 
     /**
-     * False at a send quota of 0: no PUBLISH may be sent until one is done [MQTT-4.9.0-2]. Nothing
-     * but PUBLISH asks [MQTT-3.3.4-10] [MQTT-4.9.0-3].
+     * Returns false at a send quota of 0, when no PUBLISH may be sent until one is completed
+     * [MQTT-4.9.0-2]. Other packets are not limited [MQTT-3.3.4-10] [MQTT-4.9.0-3].
      */
     boolean hasRoom() {
         return size < limit.messages() && (size < guaranteed || sharedBytes < SHARED_BYTES_MAX);
@@ -54,8 +54,8 @@ final class SendWindow {
     }
 
     /**
-     * Takes a free packet identifier, which is never 0 [MQTT-2.2.1-4] [MQTT-4.3.2-1] [MQTT-4.3.3-1]
-     * [MQTT3-2.3.1-4]. Only while there is room.
+     * Assigns a free packet identifier, which is never 0 [MQTT-2.2.1-4] [MQTT-4.3.2-1]
+     * [MQTT-4.3.3-1] [MQTT3-2.3.1-4]. Requires {@link #hasRoom}.
      */
     int open(Delivery delivery) {
         if (size == places.length) {
@@ -72,7 +72,7 @@ final class SendWindow {
         return lastPacketId;
     }
 
-    /** What was sent under that packet identifier and is not done, or null. */
+    /** Returns the message in flight with that packet identifier, or null. */
     @Nullable InFlight find(int packetId) {
         if (size == 0) {
             return null;
@@ -81,7 +81,7 @@ final class SendWindow {
         return place.packetId() == packetId ? place : null;
     }
 
-    /** The exchange is over; the identifier may be used again. */
+    /** Completes an exchange, freeing its packet identifier. */
     void close(InFlight place) {
         sharedBytes -= place.sharedBytes();
         place.free();
@@ -89,7 +89,7 @@ final class SendWindow {
         limit.answered();
     }
 
-    /** Those that are not done, in the order in which they were sent. */
+    /** Returns the messages in flight, in the order in which they were sent. */
     List<InFlight> inOrder() {
         if (size == 0) {
             return List.of();

@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Estimates the memory of sessions: their texts in bytes of UTF-8, and round numbers for what Java
- * needs beside them.
+ * Estimates the memory of sessions: the UTF-8 size of their strings, plus rounded overheads for
+ * Java's objects.
  */
 public final class SessionBytes {
     private static final int SESSION_BYTES = 768;
@@ -22,18 +22,20 @@ public final class SessionBytes {
     private static final int EVICTED_BYTES = 16;
     private static final int USAGE_BYTES = 192;
 
-    /** What is remembered of messages that a client did not get, once there was one. */
+    /** A client's {@link DropHistory}, once it has one. */
     public static final int DECISIONS_BYTES = 1_024;
 
-    /** Far more than a usual subscription takes. */
+    /** The allowed average per subscription, which is far above a typical one. */
     private static final int SUBSCRIPTION_BYTES_MEAN_MAX = 1_024;
 
-    /** The longest filter that there can be has room for itself. */
+    /** The minimum allowance, so that a filter of the maximum length fits. */
     private static final int SUBSCRIPTIONS_BYTES_LEAST = 128 << 10;
 
     private SessionBytes() {}
 
-    /** True if a session with so many subscriptions, of so many bytes, may have one more. */
+    /**
+     * Returns true if a session whose subscriptions have this count and size may add the filter.
+     */
     public static boolean hasRoom(int count, long bytes, TopicFilter filter, int countMax) {
         long bytesMax =
                 Math.max(SUBSCRIPTIONS_BYTES_LEAST, (long) SUBSCRIPTION_BYTES_MEAN_MAX * countMax);
@@ -84,7 +86,7 @@ public final class SessionBytes {
         return bytes;
     }
 
-    /** A QoS 2 message of a client that is not complete. */
+    /** An incomplete inbound QoS 2 exchange. */
     static long ofExchange(List<SelectedMember> picks) {
         long bytes = EXCHANGE_BYTES;
         for (SelectedMember selected : picks) {

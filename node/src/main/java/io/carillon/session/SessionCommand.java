@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request of an attached connection to its session's shard. It travels as it is, whether this
- * node leads the shard or another one.
+ * A request from an attached connection to its session's shard. It has the same form whether this
+ * node or another leads the shard.
  */
 public sealed interface SessionCommand
         permits SubscribeCommand,
@@ -20,7 +20,7 @@ public sealed interface SessionCommand
                 SessionCommand.Renew,
                 SessionCommand.Detach {
 
-    /** The client takes packets again. */
+    /** The client can accept packets again. */
     Flow WRITABLE = new Flow(false);
 
     /**
@@ -36,7 +36,7 @@ public sealed interface SessionCommand
         }
     }
 
-    /** The client takes no more packets for now, or takes them again. */
+    /** The client's connection has become congested, or writable again. */
     record Flow(boolean congested) implements SessionCommand {}
 
     /**

@@ -5,13 +5,13 @@ import io.carillon.mqtt.packet.TopicFilter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data needed to give a message of a shared subscription to another member: how it was
- * published. Immutable.
+ * How a shared subscription's message was published, which is needed to redeliver it to another
+ * member. Immutable.
  *
- * @param filter the shared filter that brought it here
- * @param publishedQos the QoS of the publisher; each member has its own [MQTT-4.8.2-3]
- * @param publishedRetain the retain flag of the publisher
- * @param publisherId the client id of the publisher, or null for a message of the broker's own
+ * @param filter the shared filter that matched
+ * @param publishedQos the publisher's QoS; each member has its own maximum [MQTT-4.8.2-3]
+ * @param publishedRetain the publisher's retain flag
+ * @param publisherId the publisher's client ID, or null for a message from the broker
  */
 public record Share(
         TopicFilter filter,

@@ -40,7 +40,7 @@ public record SubscribeCommand(int packetId, List<Item> items, boolean keepsExis
         }
     }
 
-    /** The filter is refused; the session isn't touched by it. */
+    /** The filter is refused, and does not change the session. */
     public record Refused(ReasonCode reason) implements Item {}
 
     public List<String> grantedFilters() {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Unanswered {
     private static final int ENTRY_BYTES = 128;
 
-    /** The kind of answer that is due. */
+    /** The expected type of response. */
     private enum Answer {
         PUBREC,
         PUBCOMP,
@@ -73,8 +73,9 @@ final class Unanswered {
     }
 
     /**
-     * An answer of the session, as the client is to get it; null where none is due: a leader that
-     * lost its shard and got it back answers again what it was told again.
+     * Matches a response from the session to its request, and returns it as it should be sent to
+     * the client. Returns null for a duplicate, which a leader sends if it lost its shard, regained
+     * it, and received the request again.
      */
     @Nullable Packet answer(Packet packet) {
         return switch (packet) {
@@ -92,7 +93,7 @@ final class Unanswered {
             return null;
         }
         bytes -= entry.bytes();
-        // An earlier leader has let the identifier go, and could not say so any more.
+        // An earlier leader released the identifier, but its PUBCOMP was lost.
         return entry.repeated()
                         && packet instanceof Pubcomp pubcomp
                         && pubcomp.reason() == ReasonCode.PACKET_IDENTIFIER_NOT_FOUND
@@ -100,7 +101,10 @@ final class Unanswered {
                 : packet;
     }
 
-    /** Tells another leader. Messages bear DUP then: some shards may have them already. */
+    /**
+     * Resends the requests to a new leader. Messages get DUP, because some shards may already have
+     * them.
+     */
     void tellAgain(FailoverReplay.ToSession session) {
         entries.replaceAll((_, entry) -> new Entry(entry.asked(), entry.bytes(), true));
         for (Entry entry : entries.values()) {

@@ -3,22 +3,23 @@ package io.carillon.session;
 import io.carillon.mqtt.packet.Packet;
 
 /**
- * Hears of packets and decisions while somebody traces clients or wants to know the busiest; there
- * is none otherwise. Called by event loops and shards in the middle of their work: never blocks.
+ * Notified of packets and drops. One exists only while an operator traces clients or asks for the
+ * busiest ones. Called on event loops and shard loops, so it must not block.
  */
 public interface Watcher {
-    /** A client as a watcher sees it. Both answers are made when asked for. */
+    /** Identifies a client to a watcher. Both values are computed on demand. */
     interface Party {
         String clientId();
 
-        /** HOST:PORT of its connection; empty where that is not known. */
+        /** Returns the connection's HOST:PORT, or an empty string if it is unknown. */
         String address();
     }
 
     /**
-     * A packet of a client has come, and is not handled yet; or one was written to it.
+     * Called when a client's packet has arrived and is not handled yet, or when a packet has been
+     * written to it.
      *
-     * @param received true for the first
+     * @param received true for an incoming packet
      */
     void packet(Party client, boolean received, Packet packet);
 

@@ -1,6 +1,6 @@
 package io.carillon.storage;
 
-/** Changes that are applied together or not at all. One thread at a time. */
+/** Changes that are applied atomically. Not thread-safe. */
 public interface Batch extends AutoCloseable {
 
     void put(Space space, byte[] key, byte[] value);
@@ -8,22 +8,24 @@ public interface Batch extends AutoCloseable {
     void delete(Space space, byte[] key);
 
     /**
-     * Deletes a key that was put exactly once since it last did not exist: cheaper than {@link
-     * #delete}, and undefined for a key that was overwritten or is now and then deleted by it.
+     * Deletes a key that was put exactly once since it last did not exist. Cheaper than {@link
+     * #delete}, but undefined for a key that was overwritten, or that is sometimes deleted with
+     * that method.
      */
     void deleteOnce(Space space, byte[] key);
 
     /**
-     * Deletes all keys from {@code from} up to but without {@code to}; none if from is not below.
+     * Deletes the keys from {@code from} (inclusive) to {@code to} (exclusive). An empty or
+     * inverted range deletes nothing.
      */
     void deleteRange(Space space, byte[] from, byte[] to);
 
     boolean isEmpty();
 
-    /** Bytes that the batch takes on its way to the disk, roughly; 0 when it is empty. */
+    /** Returns the approximate encoded size, or 0 if the batch is empty. */
     long sizeBytes();
 
-    /** Forgets all changes. */
+    /** Discards all changes. */
     void clear();
 
     @Override

@@ -1,6 +1,8 @@
 package io.carillon.storage;
 
-/** Walks the keys of a space in order, over the state at the time it was opened. One thread. */
+/**
+ * Iterates over a space's keys in order, on a snapshot taken when it was opened. Not thread-safe.
+ */
 public interface Cursor extends AutoCloseable {
 
     /** Moves to the first key at or after the given one; false if there is none. */
@@ -12,13 +14,13 @@ public interface Cursor extends AutoCloseable {
     /** Moves to the next key; false if there is none. */
     boolean next();
 
-    /** Moves to the key before; false if there is none. */
+    /** Moves to the previous key; false if there is none. */
     boolean previous();
 
-    /** The key it stands on; the caller's own copy. */
+    /** Returns a copy of the current key. */
     byte[] key();
 
-    /** The value it stands on; the caller's own copy. */
+    /** Returns a copy of the current value. */
     byte[] value();
 
     @Override

@@ -8,27 +8,28 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * A folder that only its user may look into, as messages of others are in it. What the files in it
- * allow does not matter then.
+ * Creates directories that only their owner can access, because they contain users' messages. The
+ * permissions of the files inside then don't matter.
  */
 public final class PrivateFolder {
     private static final Set<PosixFilePermission> OWNER_ONLY =
             PosixFilePermissions.fromString("rwx------");
 
-    /** Set where many users have files of their own, as in {@code /tmp}. */
+    /** The sticky bit marks a directory that many users share, such as {@code /tmp}. */
     private static final int STICKY = 01000;
 
     private PrivateFolder() {}
 
-    /** Makes the folder if it isn't there, with all above it; one that is there stays as it is. */
+    /** Creates the directory and its parents. An existing directory keeps its permissions. */
     public static void make(Path folder) throws IOException {
         Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
     }
 
     /**
-     * Takes away what others may do in a folder that is there.
+     * Removes the group's and others' permissions from an existing directory.
      *
-     * @return false if they still may: it is another user's, or meant for all
+     * @return false if that was not done, because the directory is shared or belongs to another
+     *     user
      */
     public static boolean close(Path folder) {
         try {

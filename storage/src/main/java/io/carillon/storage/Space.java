@@ -1,15 +1,16 @@
 package io.carillon.storage;
 
 /**
- * A named part of a store with an order of keys of its own (a column family in RocksDB).
+ * A named, ordered key space within a store (a column family in RocksDB).
  *
- * @param name lower case letters, digits and dashes; part of the format on disk
+ * @param name lowercase letters, digits and dashes; part of the on-disk format
  */
 public record Space(String name) {
     private static final int NAME_LENGTH_MAX = 64;
 
     public Space {
-        // RocksDB's own first column family is called default; the store keeps its marks there.
+        // RocksDB's first column family is called "default". The store keeps its format marker
+        // there.
         if (!isValid(name) || name.equals("default")) {
             throw new IllegalArgumentException("invalid space name: " + name);
         }

@@ -2,9 +2,7 @@ package io.carillon.storage;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * The store can't do what was asked; the message names the cause and the next step for a person.
- */
+/** A storage operation failed. The message gives the cause and the operator's next step. */
 public final class StorageException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

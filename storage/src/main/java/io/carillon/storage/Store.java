@@ -5,26 +5,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * One node's durable state: ordered keys and values in {@link Space}s.
  *
- * <p>A written batch is readable at once and durable after the next {@link #sync()} that begins
- * after it. Batches become durable in the order of their writing: after a crash the store holds a
- * prefix of them, whole batches only. The first write or sync that fails makes the store fail for
- * good: every later write throws too, so that nothing is acknowledged on top of a hole, while reads
- * go on.
+ * <p>A written batch is readable at once, and durable after the next {@link #sync()} that starts
+ * after it. Batches become durable in the order in which they were written, so after a crash the
+ * store holds a prefix of whole batches. The first failed write or sync fails the store
+ * permanently: later writes throw too, so that nothing is acknowledged after a gap. Reads continue.
  *
- * <p>Any thread may call; calls may block on the disk. Errors are {@link StorageException}.
+ * <p>Thread-safe. Calls may block on the disk, and throw {@link StorageException} on errors.
  */
 public interface Store extends StoreView, AutoCloseable {
 
-    /** An empty batch, to be filled and written by one thread. To be closed. */
+    /** Returns an empty batch for use by one thread. The caller must close it. */
     Batch newBatch();
 
-    /** Applies the batch at once and whole, and leaves it empty for new use. */
+    /** Applies the batch atomically, and clears it for reuse. */
     void write(Batch batch);
 
-    /** Makes durable all that was written before the call. Blocks for the disk. */
+    /** Makes all earlier writes durable. Blocks on the disk. */
     void sync();
 
-    /** Why the store has failed for good, or null while it is well. Never blocks. */
+    /** Returns why the store has failed permanently, or null if it has not. Never blocks. */
     @Nullable String failure();
 
     /** The first corruption that was found, or null. Other rows stay usable. Never blocks. */
@@ -55,10 +54,10 @@ public interface Store extends StoreView, AutoCloseable {
         return false;
     }
 
-    /** Bytes on disk, roughly. */
+    /** Returns the approximate size on disk. */
     long diskBytes();
 
-    /** Closes the store and all cursors over it. What was written and not synced stays written. */
+    /** Closes the store and all its cursors. Writes that were not synced are kept. */
     @Override
     void close();
 }

@@ -3,12 +3,12 @@ package io.carillon.storage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The readable side of a store: ordered keys and values in {@link Space}s, of a store or of a store
- * with what is not in it yet. Keys compare as unsigned bytes. Errors are {@link StorageException}.
+ * Read access to ordered keys and values in {@link Space}s: those of a store, possibly overlaid
+ * with uncommitted changes. Keys compare as unsigned bytes. Errors are {@link StorageException}.
  */
 public interface StoreView {
 
-    /** The value of the key, or null; the caller's own copy. */
+    /** Returns a copy of the key's value, or null. */
     byte @Nullable [] get(Space space, byte[] key);
 
     /**

@@ -1,6 +1,6 @@
 /**
- * Ports and values of a node's storage: named spaces of ordered keys, atomic batches, and one call
- * that makes durable whatever was written before it. Knows no MQTT word.
+ * The interfaces of a node's storage: named spaces of ordered keys, atomic batches, and a sync that
+ * makes all earlier writes durable. Independent of MQTT.
  */
 @NullMarked
 package io.carillon.storage;

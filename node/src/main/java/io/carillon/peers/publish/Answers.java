@@ -32,9 +32,9 @@ final class Answers {
     }
 
     /**
-     * Answers a publication, in the order of the calls.
+     * Acknowledges a publication. Responses are sent in the order of the calls.
      *
-     * @param elsewhere the shards that did not take their part
+     * @param elsewhere the shards that refused their part
      */
     void add(NodeId to, long receipt, PublishOutcome outcome, Collection<Integer> elsewhere) {
         if (outcome != STORED || !elsewhere.isEmpty()) {

@@ -13,10 +13,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transient sessions of an event loop, which get a message of an exactly-once publisher once:
- * when another node comes to lead the publisher's session, it routes again what is not answered.
- * Nor do they get one behind a later one: who subscribed in between is not owed it. Other messages
- * pass by.
+ * Deduplicates the messages of QoS 2 sessions for one event loop's transient sessions. Duplicates
+ * arise when the publisher's session gets a new leader, which routes its unacknowledged messages
+ * again. A message that arrives after a later one is dropped too, because a client that subscribed
+ * in between must not get it. Unnumbered messages pass through.
  */
 @AnyThread
 public final class DeduplicatingLoop implements DeliveryLoop {
@@ -25,14 +25,11 @@ public final class DeduplicatingLoop implements DeliveryLoop {
     private final DeliveryLoop deliveryLoop;
     private final SharedDeduplication sharedDeduplication;
 
-    /** What of each session was handed out, those heard of last. Guarded by itself. */
+    /** The delivered sequence numbers of the most recently seen sessions. Guarded by itself. */
     private final Map<Long, TakenNumbers> sessions = new LinkedHashMap<>(0, 0.75f, true);
 
     /**
-     * A delivery loop that nothing went through yet.
-     *
-     * @param sharedDeduplication what all delivery loops of the node together have of shared
-     *     subscriptions
+     * @param sharedDeduplication the node-wide deduplication for shared subscriptions
      */
     public DeduplicatingLoop(DeliveryLoop deliveryLoop, SharedDeduplication sharedDeduplication) {
         this.deliveryLoop = deliveryLoop;
@@ -47,7 +44,10 @@ public final class DeduplicatingLoop implements DeliveryLoop {
         }
     }
 
-    /** Each shared subscription brings a message once, and the others together. */
+    /**
+     * Returns true if the message is new. It is delivered once per shared subscription, and once
+     * for all other subscriptions together.
+     */
     private boolean takes(PublishSequence sequence, @Nullable String sharedFilter) {
         if (sharedFilter != null) {
             return sharedDeduplication.take(sequence, sharedFilter);

@@ -365,7 +365,10 @@ final class DeliverySender {
         }
     }
 
-    /** The node is gone, and its transient sessions with it; shared ones may have other members. */
+    /**
+     * Ends the deliveries to a node that has left with its transient sessions. A shared
+     * subscription's messages go to other members if possible.
+     */
     private void abandon(DeliveryStream stream) {
         for (PendingDelivery delivery : stream.unanswered()) {
             delivery.stream().remove(delivery);

@@ -42,7 +42,7 @@ final class DeliveryStream {
     private final Queue<PendingDelivery> unreported = new ArrayDeque<>(0);
     private long unreportedBytes;
 
-    // The ends of the list of what is not answered.
+    // The ends of the linked list of unacknowledged deliveries.
     private @Nullable PendingDelivery oldest;
     private @Nullable PendingDelivery newest;
 
@@ -85,7 +85,7 @@ final class DeliveryStream {
         }
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     boolean isUnavailable() {
         return state == State.UNAVAILABLE;
     }
@@ -163,7 +163,7 @@ final class DeliveryStream {
         refused = true;
     }
 
-    /** True if a try is due. */
+    /** Returns true if a retry is due. */
     boolean isRefused() {
         return refused;
     }
@@ -196,7 +196,7 @@ final class DeliveryStream {
         return delivery.previous != null || delivery.equals(oldest);
     }
 
-    /** False if it was answered before. */
+    /** Removes a delivery. Returns false if it was already removed. */
     boolean remove(PendingDelivery delivery) {
         PendingDelivery previous = delivery.previous;
         PendingDelivery next = delivery.next;
@@ -220,7 +220,10 @@ final class DeliveryStream {
         return true;
     }
 
-    /** The number of the first that is not answered; of the next one if all are. */
+    /**
+     * Returns the number of the oldest unacknowledged delivery, or the next number if there is
+     * none.
+     */
     long first() {
         return oldest == null ? lastNumber + 1 : oldest.number();
     }

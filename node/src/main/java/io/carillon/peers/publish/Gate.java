@@ -5,11 +5,11 @@ import io.carillon.cluster.NodeId;
 /** The gate between other nodes' publications and the connections of this one. On its lane. */
 public interface Gate {
     /**
-     * Runs the first task now or later, in the order of the calls, or the second now.
+     * Runs the task now or later, in the order of the calls, or runs {@code refused} now.
      *
-     * @param from the node that says it
-     * @param messageBytes what is held in memory until then
-     * @param refused run if too much waits
+     * @param from the sending node
+     * @param messageBytes the memory that the task holds while it is queued
+     * @param refused run instead if the queue is full
      */
     void pass(NodeId from, int messageBytes, Runnable task, Runnable refused);
 }

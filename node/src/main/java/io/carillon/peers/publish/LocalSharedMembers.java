@@ -30,9 +30,9 @@ public final class LocalSharedMembers {
     private final long self;
 
     /**
-     * @param publisher the router; asked for when there is nobody here any more
-     * @param sharedDeduplication what the event loops have
-     * @param self what this start of the node calls itself
+     * @param publisher the router, used when no member is left on this node
+     * @param sharedDeduplication what the event loops have delivered
+     * @param self identifies this node's incarnation
      */
     public LocalSharedMembers(
             TopicTrie trie,
@@ -47,7 +47,10 @@ public final class LocalSharedMembers {
         this.self = self;
     }
 
-    /** Gives it to one of them, if it is not for those of a former start: these may have it. */
+    /**
+     * Delivers a message to one member. A message for an earlier incarnation may already have been
+     * delivered, so it is dropped unless it has QoS 1.
+     */
     void deliver(Publication publication, Purpose.Member purpose, Receipt share) {
         boolean isFormer = purpose.start() != Purpose.Member.ANY_START && purpose.start() != self;
         if (isFormer && publication.qos() != QoS.AT_LEAST_ONCE) {

@@ -33,7 +33,8 @@ final class OutgoingPublish {
     }
 
     boolean isAwaited() {
-        return pending.getFirst().isAwaited(); // for a publication, all parts or none
+        return pending.getFirst()
+                .isAwaited(); // either all parts of a publication are awaited, or none
     }
 
     List<PendingDelivery> pending() {

@@ -53,9 +53,9 @@ public final class PeerPublishReceiver {
     private @Nullable LiveMatch lastMatch;
 
     /**
-     * @param retaining told of each node that sends a retained message: who subscribes from now on
-     *     gets it neither from here nor, if it is still under way, from its shard
-     * @param gate what is for connections here passes it
+     * @param retaining told of each node that sends a retained message, because a client that
+     *     subscribes now gets it neither live nor, while it is in flight, from its shard
+     * @param gate deliveries to this node's connections pass through it
      */
     public PeerPublishReceiver(
             Loop loop,
@@ -81,17 +81,17 @@ public final class PeerPublishReceiver {
         this.gate = gate;
     }
 
-    /** What is for this node of several publications. */
+    /** Handles this node's parts of several publications. */
     public void received(NodeId from, List<Publishing> all) {
         for (Publishing each : all) {
             received(from, each);
         }
     }
 
-    /** What is for this node of a publication. */
+    /** Handles this node's parts of a publication. */
     public void received(NodeId from, Publishing publishing) {
         loop.assertInside();
-        if (hasUnknownShard(publishing)) { // none of it rather than some
+        if (hasUnknownShard(publishing)) { // reject all parts rather than some
             answer(
                     from,
                     publishing,
@@ -132,7 +132,10 @@ public final class PeerPublishReceiver {
         return false;
     }
 
-    /** What comes again they have already: they are gone if this node was started anew. */
+    /**
+     * Delivers to the transient subscribers. A retransmission is skipped: they already have it, or
+     * their sessions ended when this node restarted.
+     */
     private void toTransients(Publication publication, Part part, long sender, Receipt share) {
         ShardMessage.Order order = part.order(sender);
         switch (order == null ? SequenceCheck.Place.NEXT : transients.place(order)) {
@@ -177,7 +180,7 @@ public final class PeerPublishReceiver {
         return matched;
     }
 
-    /** The messages of one topic often come in a row. */
+    /** Caches the match of a repeated topic, since messages on one topic often arrive in a row. */
     private Match match(Topic topic) {
         if (lastTopic == null || !topic.equals(lastTopic)) {
             lastTopic = topic;
@@ -190,7 +193,9 @@ public final class PeerPublishReceiver {
         return lastMatch.now();
     }
 
-    /** That a part is not taken is told by its number. */
+    /**
+     * Returns a part's receipt. A refused part is reported by its shard number, not in the outcome.
+     */
     private static Receipt share(int shard, PublishReceipt parts, Set<Integer> elsewhere) {
         Receipt share = parts.share();
         return outcome -> {
@@ -202,7 +207,7 @@ public final class PeerPublishReceiver {
         };
     }
 
-    /** All of it is stored or handed over, or can't be. Any thread. */
+    /** Responds once all parts are stored, delivered or have failed. Thread-safe. */
     private void answer(
             NodeId to, Publishing publishing, PublishOutcome outcome, Set<Integer> elsewhere) {
         if (publishing.receipt() == 0) {

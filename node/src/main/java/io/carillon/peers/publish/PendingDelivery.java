@@ -29,7 +29,7 @@ final class PendingDelivery {
     /** Its sequence number in the stream; 0 if it may be lost. */
     private long number;
 
-    /** The frame that has it, or 0. */
+    /** The frame in which it is in flight, or 0. */
     private long frame;
 
     private boolean sent;
@@ -45,7 +45,7 @@ final class PendingDelivery {
                 new EnumMap<>(DeliveryStream.State.class);
     }
 
-    // Its neighbours in its stream, while it is not answered.
+    // Its neighbors in the stream, while it is unacknowledged.
     @Nullable PendingDelivery previous;
     @Nullable PendingDelivery next;
 
@@ -78,8 +78,9 @@ final class PendingDelivery {
     }
 
     /**
-     * False if it is for transient subscribers and somebody else publishes it since: who subscribes
-     * after that is not to get it. Shards know what they have by its number.
+     * Returns false if it is for transient subscribers and another leader has taken over its
+     * publication, since a client that subscribed after that must not get it. Shards deduplicate by
+     * sequence number instead.
      */
     boolean isCurrent() {
         return stream.shard() != Part.TRANSIENTS || share == null || share.isCurrent();
@@ -113,7 +114,7 @@ final class PendingDelivery {
         number = assigned;
     }
 
-    /** What is sent. */
+    /** Returns its form on the wire. */
     Part part(long epoch) {
         return new Part(stream.shard(), purpose, number, stream.first(), sent, epoch);
     }
@@ -139,7 +140,8 @@ final class PendingDelivery {
     }
 
     /**
-     * True if a transient member may have got it, which nobody else may get then [MQTT-4.8.2-5].
+     * Returns true if a transient member may have received this QoS 2 message, so that no other
+     * member may get it [MQTT-4.8.2-5].
      */
     boolean mayHaveArrived() {
         PublishSequence sequence = publication.sequence();

@@ -17,23 +17,27 @@ import java.util.List;
  */
 @AnyThread
 final class PendingRetained implements InFlightWork {
-    /** Above that nobody waits: messages are unanswered for long, and look-ups give up, too. */
+    /**
+     * Beyond this many, tasks run without waiting. Messages have then been pending for a long time,
+     * and lookups fail too.
+     */
     private static final int WAITING_MAX = 10_000;
 
-    /** Those that were counted between two that wait. */
+    /** The messages counted between two waiting tasks. */
     private static final class Span {
         private final List<Runnable> then = new ArrayList<>();
         private int open;
     }
 
     /**
-     * The oldest first, never empty; who waits for one waits for all before it. Guarded by this.
+     * Oldest first, and never empty. A span's tasks also wait for all earlier spans. Guarded by
+     * this.
      */
     private final ArrayDeque<Span> spans = new ArrayDeque<>(List.of(new Span()));
 
     private int waiting;
 
-    /** Counts a message until it is answered; to be called before it is matched. */
+    /** Counts a message until its outcome is known. Call it before the message is matched. */
     Counted count(Receipt receipt) {
         return new Counted(open(), receipt);
     }
@@ -131,7 +135,7 @@ final class PendingRetained implements InFlightWork {
         return last.then.add(task);
     }
 
-    /** How many wait. */
+    /** Returns the number of waiting tasks. */
     synchronized int waiting() {
         return waiting;
     }

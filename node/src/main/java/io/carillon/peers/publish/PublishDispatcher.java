@@ -171,7 +171,9 @@ public final class PublishDispatcher implements ShardDelivery {
         return budget.total() + locating.bytes();
     }
 
-    /** QoS 0 messages that found no leader of their shard. Any thread. */
+    /**
+     * Returns the number of QoS 0 messages dropped because their shard had no leader. Thread-safe.
+     */
     public long dropped() {
         return dropped.sum();
     }

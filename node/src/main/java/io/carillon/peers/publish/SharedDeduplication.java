@@ -7,18 +7,18 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Remembers the exactly-once messages that this node's transient members of shared subscriptions
- * were given, all of them together: what one had nobody else gets, though it has left
+ * Remembers the QoS 2 messages delivered to any of this node's transient members of shared
+ * subscriptions. A message that one member got must not go to another, even if the first has left
  * [MQTT-4.8.2-5].
  */
 @AnyThread
 public final class SharedDeduplication {
     private static final int SOURCES_MAX = 10_000;
 
-    /** What of each source was given, those heard of last. Guarded by itself. */
+    /** The delivered sequence numbers of the most recently seen sources. Guarded by itself. */
     private final Map<Source, TakenNumbers> sources = new LinkedHashMap<>(0, 0.75f, true);
 
-    /** Each shared subscription brings a message once. */
+    /** A message is delivered once per shared subscription. */
     private record Source(long session, String sharedFilter) {}
 
     boolean has(PublishSequence sequence, String sharedFilter) {
@@ -29,7 +29,7 @@ public final class SharedDeduplication {
         }
     }
 
-    /** True if it was not given before: it is from now on. */
+    /** Marks the message as delivered. Returns false if it already was. */
     boolean take(PublishSequence sequence, String sharedFilter) {
         Source source = new Source(sequence.session(), sharedFilter);
         synchronized (sources) {

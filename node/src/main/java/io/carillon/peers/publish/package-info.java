@@ -1,12 +1,11 @@
 /**
- * Publications that leave their node, or go to a shard of it.
+ * Sends publications to shards and to other nodes.
  *
- * <p>Read {@link io.carillon.peers.publish.PublishDispatcher} first: the one place of a node where
- * it is decided, in order, which node gets what. What goes to a shard, or to the transient
- * subscribers of a node, is an {@code PendingDelivery}, kept in its {@code DeliveryStream} until it
- * is answered. The {@code DeliverySender} gives it to whoever takes it now, and again when the
- * shard has another leader. {@link io.carillon.peers.publish.PeerPublishReceiver} is the other
- * side.
+ * <p>Start with {@link io.carillon.peers.publish.PublishDispatcher}, which decides, in order, which
+ * node gets what. Each part for a shard, or for a node's transient subscribers, is a {@code
+ * PendingDelivery}, and stays in its {@code DeliveryStream} until it is acknowledged. {@code
+ * DeliverySender} sends it to the current receiver, and again if the shard's leader changes. {@link
+ * io.carillon.peers.publish.PeerPublishReceiver} is the receiving side.
  */
 @NullMarked
 package io.carillon.peers.publish;

@@ -63,7 +63,7 @@ public final class RemoteRetained implements RetainedSource {
         int inFlight;
     }
 
-    /** A look-up that waits for its page. */
+    /** A lookup that is waiting for a page. */
     private record Reading(RetainedQuery query, Consumer<RetainedPage> sink, int tries) {
         Reading again() {
             return new Reading(query, sink, tries + 1);
@@ -130,7 +130,10 @@ public final class RemoteRetained implements RetainedSource {
         }
     }
 
-    /** A leadership may have moved since, and who has it now is heard of later. */
+    /**
+     * Handles a local page. It is null if the leadership has moved and the new leader is not known
+     * yet.
+     */
     private void read(Reading reading, @Nullable RetainedPage page) {
         loop.execute(() -> release(peers.self()));
         if (page == null) {
@@ -202,7 +205,10 @@ public final class RemoteRetained implements RetainedSource {
         reading.sink().accept(RetainedPage.unavailable(reading.query()));
     }
 
-    /** The shards of that leader first, in their order, behind the one that is read now. */
+    /**
+     * Moves the given leader's shards to the front, keeping their order, so that one request reads
+     * them all.
+     */
     private List<Integer> ledFirst(NodeId leader, List<Integer> all) {
         List<Integer> ordered = new ArrayList<>(all.size());
         List<Integer> others = new ArrayList<>();

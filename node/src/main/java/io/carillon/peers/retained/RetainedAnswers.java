@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Answers other nodes' questions for retained messages of shards led here. Cluster loop. */
+/**
+ * Serves other nodes' requests for the retained messages of shards that this node leads. Used on
+ * the cluster loop.
+ */
 public final class RetainedAnswers {
     private static final int ROWS_ENOUGH = 256;
     private static final long BYTES_ENOUGH = 256 << 10;
@@ -33,7 +36,9 @@ public final class RetainedAnswers {
         this.leaders = leaders;
     }
 
-    /** Reads shard after shard, until a page is full or the next shard is led elsewhere. */
+    /**
+     * Reads one shard after another, until the page is full or another node leads the next shard.
+     */
     public void answer(AskRetained question, Consumer<RetainedRows> answer) {
         loop.assertInside();
         if (question.shards().isEmpty() || question.shards().stream().anyMatch(this::isUnknown)) {

@@ -1,6 +1,6 @@
 /**
- * Retained messages of all shards, whoever leads them: asked for page by page, and of each node all
- * that it leads at once.
+ * Reads retained messages from all shards, on whichever node leads them. Each request returns one
+ * page, which can span all the shards that a node leads.
  */
 @NullMarked
 package io.carillon.peers.retained;

@@ -27,14 +27,14 @@ final class Mailbox {
     private final Loop loop;
     private final Queue<Runnable> calls = new ConcurrentLinkedQueue<>();
 
-    /** True while a task of the loop is to come, and until the mailbox is opened. */
+    /** True while a task is scheduled on the loop, and until the mailbox is opened. */
     private final AtomicBoolean posted = new AtomicBoolean(true);
 
     Mailbox(Loop loop) {
         this.loop = loop;
     }
 
-    /** Lets the loop have what has come and what will come. On the loop, once. */
+    /** Starts running the queued and future calls. Call it once, on the loop. */
     void open() {
         loop.assertInside();
         loop.execute(this::run);
@@ -63,7 +63,7 @@ final class Mailbox {
         loop.executeYielding(this::run);
     }
 
-    /** One that fails must not keep the others from being run. */
+    /** A failing call must not stop the others. */
     private static void runSafely(Runnable call) {
         try {
             call.run();

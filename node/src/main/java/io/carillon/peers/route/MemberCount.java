@@ -27,7 +27,7 @@ record MemberCount(int connected, int total, int stalled) {
                         .array());
     }
 
-    /** The count that came with a filter; one connected member if it makes no sense. */
+    /** Decodes a filter's attributes. Invalid ones count as one connected member. */
     static MemberCount of(Attributes attributes) {
         ByteBuffer bytes = ByteBuffer.wrap(attributes.bytes());
         if (bytes.remaining() < 2 * Integer.BYTES) {

@@ -11,10 +11,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has announced what the parties of this node want: each has an announcer while this node speaks
- * for it. What a party wants while it has none concerns nobody else: its leadership is over.
+ * Announces the filters of this node's parties: its transient subscribers, and each shard that it
+ * leads. A party's changes are ignored while it has no announcer, because its leadership has ended.
  *
- * <p>Hears the trie on any thread; all else is on the cluster loop.
+ * <p>The trie calls it on any thread. Everything else runs on the cluster loop.
  */
 final class Outgoing implements FilterListener {
     private final Mailbox mailbox;

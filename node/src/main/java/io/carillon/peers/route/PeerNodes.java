@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The other nodes that have routes here, each with a delivery loop of its own. A delivery loop is
- * free again once the last route of its node is gone. On the cluster loop.
+ * The other nodes that have routes in this node's trie. Each has its own delivery loop index, which
+ * is freed with its last route. Used on the cluster loop.
  */
 final class PeerNodes {
     private static final class Known {
@@ -34,7 +34,7 @@ final class PeerNodes {
         return known.computeIfAbsent(node, this::enter).node;
     }
 
-    /** The node has so many routes more, or fewer. */
+    /** Adjusts a node's number of routes. */
     void count(NodeId node, int change) {
         Known entry = known.get(node);
         if (entry == null) {

@@ -33,11 +33,11 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The routes of a node: has its trie, tells other nodes what is wanted here, and keeps stand-ins
- * for what is wanted there.
+ * Manages a node's routes: owns its trie, announces local subscriptions to other nodes, and keeps
+ * proxies in the trie for theirs.
  *
- * <p>Shards call it on their loops, and whoever waits for other nodes on any thread; all else is on
- * the cluster loop.
+ * <p>Shards call it on their loops, and barriers can be requested on any thread. Everything else
+ * runs on the cluster loop.
  */
 @AnyThread
 public final class Routes implements RouteAnnouncer {
@@ -67,12 +67,12 @@ public final class Routes implements RouteAnnouncer {
     private volatile BiConsumer<Topic, Runnable> retainedGate = (_, task) -> task.run();
 
     /**
-     * Routes that gather what they are to tell until {@link #start}.
+     * Creates the routes. Announcements are queued until {@link #start}.
      *
      * @param loop the cluster loop
-     * @param presence true of connections whose nodes are members; any thread
-     * @param rollCall has the connections of a shard announced, then runs the task; see {@link
-     *     #awaitReattach}
+     * @param presence true for connections whose node is a member; called on any thread
+     * @param rollCall has all nodes announce their connections to a shard, then runs the task; see
+     *     {@link #awaitReattach}
      */
     public Routes(
             NodeId self,
@@ -97,19 +97,18 @@ public final class Routes implements RouteAnnouncer {
                         () -> loop.execute(outgoing::compactShards));
     }
 
-    /** The trie of this node. */
     public TopicTrie trie() {
         return trie;
     }
 
     /**
-     * Begins to speak for this node. On the cluster loop, once.
+     * Starts announcing this node's routes. Call it once, on the cluster loop.
      *
-     * @param start the number of this start of the node: later than all before it
-     * @param prior retained messages that were matched, and cannot be looked up yet
-     * @param lease while it is held subscribers are answered, and peers are waited for as long as
-     *     it is promised to them
-     * @return what is to be told of peers and their messages, and closed in the end
+     * @param start this incarnation's epoch, which is later than all previous ones
+     * @param prior retained messages that are matched but can't be looked up yet
+     * @param lease subscribers are answered only while it is held, and a peer is waited for as long
+     *     as a lease is promised to it
+     * @return the object to notify of peers and their messages, which the caller closes
      */
     public Interest start(
             Epoch start,
@@ -180,8 +179,8 @@ public final class Routes implements RouteAnnouncer {
     }
 
     /**
-     * The node has left for good, and its connections with it: nothing is sent there any more. On
-     * the cluster loop. If it comes back, it tells all anew.
+     * Removes the routes of a node that has left with its connections. If it returns, it announces
+     * them again. Called on the cluster loop.
      */
     public void nodeGone(NodeId node) {
         if (interest != null) {
@@ -198,8 +197,8 @@ public final class Routes implements RouteAnnouncer {
     }
 
     /**
-     * The first shard of which this node has not heard yet what its sessions want, or -1: while
-     * there is one, a message that is accepted here may pass them by. On the cluster loop.
+     * Returns the first shard whose routes this node has not received yet, or -1. While there is
+     * one, a message accepted here could miss its sessions. Called on the cluster loop.
      */
     public int firstUnknownShard() {
         for (int shard = 0; shard < deliveryLoops.shards(); shard++) {
@@ -211,9 +210,9 @@ public final class Routes implements RouteAnnouncer {
     }
 
     /**
-     * Runs the task once all reachable nodes know what this node's transient subscribers wanted up
-     * to now, and what they matched before is retained where it has to be; or the time for that is
-     * over. On the cluster loop.
+     * Runs the task on the cluster loop once all reachable nodes know the current subscriptions of
+     * this node's transient subscribers, and the retained messages that they matched earlier are
+     * stored, or once the wait times out.
      */
     public void await(Runnable task) {
         mailbox.add(() -> reached(party(DeliveryLoops.TRANSIENTS), task));

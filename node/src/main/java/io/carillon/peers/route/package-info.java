@@ -1,17 +1,16 @@
 /**
- * Routes: what subscribers of this node want is told to the other nodes, and what theirs want is in
- * the topic trie of this one.
+ * Announces this node's subscriptions to other nodes, and keeps theirs in this node's topic trie.
  *
- * <p>Read {@link io.carillon.peers.route.Routes} first. One way, the trie tells {@code Outgoing}
- * the first and last subscription of each party with a filter: the transient subscribers are
- * announced as this node's, durable ones as their shard's. The other way, {@code Incoming} keeps
- * stand-ins in the trie: a {@link io.carillon.peers.route.PeerNode} for the transient subscribers
- * of another node, a {@link io.carillon.peers.route.RemoteShard} for a shard that is led elsewhere.
+ * <p>Start with {@link io.carillon.peers.route.Routes}. The trie tells {@code Outgoing} about each
+ * party's first and last subscription to a filter. Transient subscribers are announced as this
+ * node's, and durable ones as their shard's. In the other direction, {@code Incoming} keeps proxies
+ * in the trie: a {@link io.carillon.peers.route.PeerNode} for another node's transient subscribers,
+ * and a {@link io.carillon.peers.route.RemoteShard} for a shard that another node leads.
  *
- * <p>A route is never missing while a shard changes its leader. The stand-in goes once the next
- * leader here has its sessions in the trie and begins to speak for them; the sessions of a former
- * leader go once the stand-in is there. In between both match, and whoever hands out tells by
- * {@code DeliveryLoops.shardOf} that they are one.
+ * <p>No route is missing during a leader change. A new leader removes the proxy only after its
+ * sessions are in the trie and it announces them, and a former leader removes its sessions only
+ * after the proxy is there. In between, both match, and the dispatcher uses {@code
+ * DeliveryLoops.shardOf} to treat them as one.
  */
 @NullMarked
 package io.carillon.peers.route;

@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterSessions implements SessionOwner {
     /**
-     * Above that publishers pause: the loop that carries what their sessions are told is behind.
+     * Publishers pause when the loop that carries session commands has more pending tasks than
+     * this.
      */
     private static final int TASKS_MAX = 10_000;
 
@@ -129,7 +130,7 @@ public final class ClusterSessions implements SessionOwner {
         }
     }
 
-    /** What another node says. */
+    /** Handles a message from another node. */
     public void received(NodeId from, SessionMessage message) {
         loop.assertInside();
         switch (message) {
@@ -179,8 +180,8 @@ public final class ClusterSessions implements SessionOwner {
     }
 
     /**
-     * A node had taken this one for gone: what it led for connections of this node, they have to
-     * announce to it anew.
+     * Called when a node has considered this one failed and forgotten its connections. They must be
+     * announced to it again.
      */
     public void forgottenBy(NodeId node) {
         loop.assertInside();
@@ -195,8 +196,8 @@ public final class ClusterSessions implements SessionOwner {
     }
 
     /**
-     * Other nodes may have given this one up and let its clients in elsewhere: all leaders are
-     * asked which of its connections are in still.
+     * Asks all leaders which of this node's connections are still attached. Other nodes may have
+     * considered this one failed, and accepted its clients elsewhere.
      */
     public void doubt() {
         loop.assertInside();
@@ -204,8 +205,8 @@ public final class ClusterSessions implements SessionOwner {
     }
 
     /**
-     * True if all leaders have told the connections of this node that are not in any more to close;
-     * else they are asked again. To be called now and then.
+     * Returns true once all leaders have closed those of this node's connections that are no longer
+     * attached. Otherwise it repeats overdue requests. Call it periodically.
      */
     public boolean isSettled() {
         loop.assertInside();

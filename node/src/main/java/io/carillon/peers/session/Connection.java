@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
  * leader may have to hear of it. On its lane.
  */
 final class Connection {
-    /** Without its will once the client is in: the shard has that. Read by any thread. */
+    /**
+     * Loses its will once the client is attached, because the shard stores that. Read on any
+     * thread.
+     */
     private volatile AttachRequest request;
 
     private final boolean hasWill;
@@ -20,7 +23,7 @@ final class Connection {
     private final int shard;
     private @Nullable Attached attached;
 
-    /** Ends the asking for an answer to the attach. */
+    /** The timeout for the attach. */
     Loop.@Nullable Timer patience;
 
     /** Run once when the attach is accepted, rejected or given up. */
@@ -31,25 +34,25 @@ final class Connection {
     /** Whether a leader may have stored its CONNECT. */
     boolean sent;
 
-    /** The number of the last link to another node that was lost, or 0. */
+    /** The number of the last remote link that was lost, or 0. */
     long formerNumber;
 
-    /** Set once the connection has ended, and the leader does not know it yet. */
+    /** Set when the connection has ended, until the leader confirms that. */
     SessionCommand.@Nullable Detach ending;
 
     /** The latest one, repeated to each new leader. */
     SessionCommand.@Nullable Renew renewal;
 
-    /** Whether the leader was told that the client takes no more. */
+    /** Whether the leader was told that the connection is congested. */
     boolean toldCongested;
 
-    /** How often the connection has yet to answer that its leader has changed. */
+    /** The number of leader changes that the connection has not acknowledged yet. */
     int changesUnanswered;
 
     /**
-     * One that asks to be let in.
+     * Creates a connection that is about to attach.
      *
-     * @param caller what it is called, like no other connection of the cluster
+     * @param caller its ID, which is unique in the cluster
      */
     Connection(AttachRequest request, long caller, int shard) {
         this.request = request;
@@ -84,7 +87,7 @@ final class Connection {
         stopWaiting();
     }
 
-    /** There is nothing more to wait for. */
+    /** Cancels the attach's timeout, and runs its callback. */
     void stopWaiting() {
         Loop.Timer timer = patience;
         if (timer != null) {
@@ -109,7 +112,7 @@ final class Connection {
         return attached != null && attached.durable();
     }
 
-    /** True if the shard has a row of it. */
+    /** Returns true if the shard stores a row for it. */
     boolean isStored() {
         return isDurable() || hasWill;
     }

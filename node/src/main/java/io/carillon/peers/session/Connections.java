@@ -22,7 +22,7 @@ final class Connections {
 
     private final Map<Long, Connection> byNumber = new HashMap<>();
 
-    /** By the number of the link that each had to another node last, and has no more. */
+    /** By the number of each connection's last lost remote link. */
     private final Map<Long, Connection> byFormerNumber = new HashMap<>();
 
     /** The highest earlier number that a connection has dropped for a later one. */
@@ -39,7 +39,7 @@ final class Connections {
         byShard.get(connection.shard()).add(connection);
     }
 
-    /** A leader has let it in. */
+    /** Records that a leader has accepted the connection. */
     void attached(Connection connection, Attached answer) {
         connection.attached(answer);
         byAttachment.get(connection.shard()).put(connection.attachment(), connection);
@@ -75,7 +75,7 @@ final class Connections {
         return byAttachment.get(shard).get(attachment);
     }
 
-    /** The connection whose link to that node has that number now. */
+    /** Returns the connection whose current link to that node has that number, or null. */
     @Nullable Connection bound(NodeId leader, long number) {
         Connection connection = byNumber.get(number);
         LeaderLink link = connection == null ? null : connection.link;
@@ -93,7 +93,7 @@ final class Connections {
         return List.copyOf(byShard.get(shard));
     }
 
-    /** Those that a node leads. */
+    /** Returns the connections that are linked to another node as their leader. */
     List<Connection> boundTo(NodeId leader) {
         return byNumber.values().stream()
                 .filter(each -> each.link != null && each.link.leader().equals(leader))

@@ -12,22 +12,22 @@ import org.jspecify.annotations.Nullable;
 sealed interface LeaderLink permits LocalLeaderLink, RemoteLeaderLink {
     NodeId leader();
 
-    /** Asks to be let in; false if that is not taken. */
+    /** Requests the attach. Returns false if the request can't be sent. */
     boolean attach();
 
-    /** Announces a connection that was let in before; false if that is not taken. */
+    /** Announces a connection that is already attached. Returns false if that can't be sent. */
     boolean reattach();
 
     /**
-     * Passes a command on; false if it is not taken. The leader answers a detach once it is
-     * durable.
+     * Forwards a command. Returns false if it can't be sent. The leader confirms a detach once it
+     * is durable.
      */
     boolean send(SessionCommand command);
 
     /**
-     * Nothing comes through any more once this returns.
+     * Ends the link. Nothing is delivered through it once this returns.
      *
-     * @return the answer by which the connection was let in through this link, if it was
+     * @return the response with which the connection was accepted through this link, or null
      */
     @Nullable Attached end();
 }

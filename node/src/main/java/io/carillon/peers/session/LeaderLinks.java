@@ -41,14 +41,17 @@ final class LeaderLinks {
 
     private boolean retrying;
 
-    /** Begins elsewhere at each start: what comes late to an earlier one must not fit. */
+    /**
+     * Starts at a different value in each incarnation, so that late messages for an earlier one
+     * match nothing.
+     */
     private long lastNumber;
 
     private final LaneId lane;
 
     /**
-     * @param listener told what shards of this node say
-     * @param firstNumber from where on connections and links are numbered
+     * @param listener notified of the responses of this node's shards
+     * @param firstNumber the first number for connections and links
      */
     LeaderLinks(
             Peers peers,
@@ -85,7 +88,7 @@ final class LeaderLinks {
         }
     }
 
-    /** A number that no other connection or link of any start of this node has. */
+    /** Returns a number that no other connection or link of any incarnation of this node has. */
     long newNumber() {
         lastNumber += lane.count();
         return lastNumber;
@@ -112,8 +115,9 @@ final class LeaderLinks {
     }
 
     /**
-     * Tells the leader of a connection that is in; it begins with what is durable. A shard of this
-     * node sends from another thread, perhaps at once: so the connection hears of it before.
+     * Announces an attached connection to a new leader, which starts from the durable state. A
+     * local shard sends from another thread, possibly at once, so the connection is notified first
+     * in that case.
      */
     private boolean reattach(Connection connection, LeaderLink link) {
         boolean here = link instanceof LocalLeaderLink;
@@ -148,7 +152,7 @@ final class LeaderLinks {
         }
     }
 
-    /** Tells the leader, if there is one; what is not taken costs the link. */
+    /** Sends a command to the leader, if there is one. If that fails, the link is dropped. */
     void send(Connection connection, SessionCommand command) {
         LeaderLink link = connection.link;
         if (link != null && !link.send(command)) {
@@ -156,7 +160,7 @@ final class LeaderLinks {
         }
     }
 
-    /** The client takes no more for now, or takes packets again. */
+    /** Tells the leader that the connection is congested, or writable again. */
     void flow(Connection connection, boolean congested) {
         LeaderLink link = connection.link;
         boolean local = link instanceof LocalLeaderLink;
@@ -166,7 +170,10 @@ final class LeaderLinks {
         }
     }
 
-    /** The connection has ended; the next leader is told, too, if this one does not answer. */
+    /**
+     * Tells the leader that the connection has ended. If it does not confirm that, the next leader
+     * is told too.
+     */
     void end(Connection connection, SessionCommand.Detach ending) {
         if (connection.ending == null) {
             connection.ending = ending;
@@ -174,7 +181,7 @@ final class LeaderLinks {
         }
     }
 
-    /** The link leads nowhere: another one is sought. */
+    /** Drops a broken link, and schedules the search for a new one. */
     void lose(Connection connection) {
         unbind(connection);
         await(connection);
@@ -188,11 +195,12 @@ final class LeaderLinks {
         connections.unbind(connection);
         Attached answer = link.end();
         if (answer != null && !connection.isAttached()) {
-            connections.attached(connection, answer); // told so, though not yet this loop
+            connections.attached(
+                    connection, answer); // the connection already knows, but this loop does not
         }
     }
 
-    /** No leader has to hear of the connection any more. */
+    /** Removes a connection that no leader needs to hear of any more. */
     void forget(Connection connection) {
         unbind(connection);
         waiting.get(connection.shard()).remove(connection);
@@ -200,7 +208,7 @@ final class LeaderLinks {
         connection.stopWaiting();
     }
 
-    /** The connections of a shard go to its next leader, or wait for it. */
+    /** Moves a shard's connections to its new leader, or has them wait for one. */
     void leaderChanged(int shard) {
         waiting.get(shard).clear(); // refilled in the order of their arrival
         connections.ofShard(shard).forEach(this::lose);

@@ -43,8 +43,8 @@ final class LocalClients implements LocalLeaderLink.Listener {
     private final List<ConnectAdmission> admissions = new ArrayList<>();
 
     /**
-     * @param firstNumber from where on connections and links are numbered; so far from that of any
-     *     other start of a node that no number is given twice
+     * @param firstNumber the first number for connections and links; so far from that of any node's
+     *     other incarnations that no number is used twice
      */
     LocalClients(
             Peers peers,
@@ -78,7 +78,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
         }
     }
 
-    // What connections say.
+    // Calls from connections.
 
     void attach(AttachRequest request) {
         int shard = shards.number(request.clientId());
@@ -127,7 +127,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
                     NotSent _,
                     SessionCommand.Recheck _,
                     SessionCommand.Window _ -> {
-                // What an earlier leader was sent, the connection sends again by itself.
+                // Until it has seen the leader change, the connection will resend these itself.
                 if (connection.changesUnanswered == 0) {
                     links.send(connection, command);
                 }
@@ -144,7 +144,10 @@ final class LocalClients implements LocalLeaderLink.Listener {
         }
     }
 
-    /** What follows is from a connection that knows of its leader. */
+    /**
+     * Records that the connection has seen a leader change. Its later commands are meant for the
+     * new leader.
+     */
     void leaderChangeSeen(String clientId, long attachment) {
         Connection connection = find(clientId, attachment);
         if (connection != null) {
@@ -156,7 +159,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
         return connections.attached(shards.number(clientId), attachment);
     }
 
-    // What leaders say.
+    // Messages from leaders.
 
     void received(NodeId from, SessionMessage.ToConnection answer) {
         Connection connection = connections.bound(from, answer.connection());
@@ -211,7 +214,10 @@ final class LocalClients implements LocalLeaderLink.Listener {
         }
     }
 
-    /** Nobody is here for whom that could be: the leader is told, if it thinks otherwise. */
+    /**
+     * Handles a message for an unknown link. If the leader believes that the connection exists, it
+     * is told otherwise.
+     */
     private void receivedTooLate(NodeId from, SessionMessage.ToConnection answer) {
         switch (answer) {
             case SessionMessage.Attached(
@@ -224,7 +230,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
                 peers.tell(from, new Command(number, Detach.unanswered(attached.unheardExpiry())));
             }
             case Close close -> {
-                // Or it says itself how it ended, once it knows whom to tell.
+                // A live connection reports its own end, once it has a new link.
                 if (!connections.wasBound(close.connection())) {
                     peers.tell(from, new Command(close.connection(), new Detach(false, -1)));
                 }
@@ -305,14 +311,17 @@ final class LocalClients implements LocalLeaderLink.Listener {
         }
     }
 
-    // Who leads.
+    // Leader changes.
 
-    /** A number that nothing else of this node has, nor of another start of it. */
+    /** Returns a number that is unique across all incarnations of this node. */
     long newNumber() {
         return links.newNumber();
     }
 
-    /** Has told the leader of the shard of all who are in; false if it does not take that now. */
+    /**
+     * Announces all of a shard's connections to its leader. Returns false if some are left for
+     * later.
+     */
     boolean announceAll(int shard) {
         return links.announceAll(shard);
     }
@@ -326,7 +335,10 @@ final class LocalClients implements LocalLeaderLink.Listener {
         links.leaderChanged(shard);
     }
 
-    /** What that node led has to be found elsewhere, or has to hear of all connections again. */
+    /**
+     * Drops the links to that node. Their connections are announced again, to it or to a new
+     * leader.
+     */
     void left(NodeId node) {
         links.left(node);
     }

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalLeaderLink implements LeaderLink, ClientChannel {
 
-    /** Hears of what changes the link. Any thread. */
+    /** Notified of events that change the link, on any thread. */
     interface Listener {
-        /** The client is in: said before the connection hears of it. */
+        /** The client is attached. Called before the connection is notified. */
         void attached(LocalLeaderLink leaderLink, Attached attached);
 
         void refused(LocalLeaderLink leaderLink, ReasonCode reason, String cause);
@@ -37,7 +37,7 @@ final class LocalLeaderLink implements LeaderLink, ClientChannel {
         /** The shard has closed the connection. */
         void closed(LocalLeaderLink leaderLink);
 
-        /** That the connection has ended is durable. */
+        /** The end of the connection is durable. */
         void detached(LocalLeaderLink leaderLink);
     }
 
@@ -61,7 +61,7 @@ final class LocalLeaderLink implements LeaderLink, ClientChannel {
         return connection;
     }
 
-    // What the connection says.
+    // Calls from the connection.
 
     @Override
     public NodeId leader() {
@@ -92,7 +92,7 @@ final class LocalLeaderLink implements LeaderLink, ClientChannel {
 
     @Override
     public boolean send(SessionCommand command) {
-        // The shard asks the connection itself whether it is congested.
+        // A local shard checks for congestion directly.
         if (!(command instanceof SessionCommand.Flow(boolean congested) && congested)) {
             Receipt receipt = command instanceof SessionCommand.Detach ? this::detached : null;
             shards.execute(clientId(), connection.attachment(), command, receipt);
@@ -117,7 +117,7 @@ final class LocalLeaderLink implements LeaderLink, ClientChannel {
         return answer;
     }
 
-    // What the shard says.
+    // Calls from the shard.
 
     @Override
     @AnyThread

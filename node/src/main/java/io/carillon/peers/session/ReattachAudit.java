@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
  * client id was taken over meanwhile. Both sides of it; on its lane. Bounded by the shards.
  */
 final class ReattachAudit {
-    /** An answer may have been lost with a link. */
+    /**
+     * The number of checks after which a request is repeated, since its response may have been lost
+     * with a link.
+     */
     private static final int LOOKS_MAX = 5;
 
     private final Peers peers;
@@ -32,10 +35,10 @@ final class ReattachAudit {
     private final LaneId lane;
     private volatile boolean settled = true;
 
-    /** What is not known, by shard. */
+    /** The open requests, by shard. */
     private final Map<Integer, Asked> open = new TreeMap<>();
 
-    /** Nobody, if no leader was there that could be asked. */
+    /** A request to a leader, or {@code NOBODY} if none could be sent. */
     private record Asked(@Nullable NodeId leader, long call, int looks) {
         static final Asked NOBODY = new Asked(null, 0, 0);
     }
@@ -55,14 +58,14 @@ final class ReattachAudit {
         this.localClients = localClients;
     }
 
-    /** Others may have given this node up: nothing is known. */
+    /** Audits all shards, because other nodes may have considered this one failed. */
     void doubt() {
         for (int shard = 0; shard < leaders.count(); shard++) {
             doubt(shard);
         }
     }
 
-    /** The shard has another leader, or is led anew. */
+    /** Audits a shard that has a new leader, or the same one in a new epoch. */
     void doubt(int shard) {
         if (!lane.serves(shard)) {
             return;
@@ -72,7 +75,7 @@ final class ReattachAudit {
         ask(shard);
     }
 
-    /** The node has forgotten what this one had told it. */
+    /** Audits the shards of a node that has forgotten this node's connections. */
     void forgottenBy(NodeId node) {
         for (int shard = 0; shard < leaders.count(); shard++) {
             if (node.equals(leaders.leader(shard))) {
@@ -81,7 +84,10 @@ final class ReattachAudit {
         }
     }
 
-    /** True if all is known; else who has not answered for long is asked again. Now and then. */
+    /**
+     * Returns true if all shards have responded, and repeats overdue requests otherwise. Call it
+     * periodically.
+     */
     boolean look() {
         for (Map.Entry<Integer, Asked> each : List.copyOf(open.entrySet())) {
             Asked asked = each.getValue();
@@ -127,7 +133,7 @@ final class ReattachAudit {
         if (leader.equals(peers.self())) {
             received(leader, question);
         } else {
-            peers.tell(leader, question); // if it can't be told, it is asked again
+            peers.tell(leader, question); // if this fails, the request is repeated later
         }
     }
 

@@ -34,10 +34,10 @@ final class ReattachRounds {
     private final LocalClients localClients;
     private Consumer<? super ReattachRound> toSelf;
 
-    /** What shards of this node wait for. */
+    /** The open rounds of the shards that this node leads. */
     private final Map<Integer, Asked> asked = new HashMap<>();
 
-    /** What this node has not answered. */
+    /** The calls that this node has not answered yet. */
     private final Map<Integer, Due> due = new HashMap<>();
 
     private static final class Asked {
@@ -160,7 +160,10 @@ final class ReattachRounds {
         }
     }
 
-    /** Answers for a shard, if this node knows that the caller leads it and all of it is told. */
+    /**
+     * Answers a shard's call, once the caller is its known leader and all connections are
+     * announced.
+     */
     void answer(int shard) {
         Due open = due.get(shard);
         if (open == null
@@ -177,7 +180,7 @@ final class ReattachRounds {
         }
     }
 
-    /** The node has gone, and its connections with it. */
+    /** Stops waiting for a node that has left with its connections. */
     void left(NodeId node) {
         new TreeMap<>(asked).forEach((shard, open) -> arrived(shard, open, node));
     }

@@ -36,7 +36,7 @@ final class RemoteClientChannel implements ClientChannel {
     /** After a reattach, another number of the same incarnation. */
     private final long caller;
 
-    /** What was sent, and has not been given to the peer's link yet. */
+    /** The bytes that were sent but have not been passed to the peer link yet. */
     private final AtomicLong underWay = new AtomicLong();
 
     private volatile boolean congested;
@@ -51,7 +51,7 @@ final class RemoteClientChannel implements ClientChannel {
     /** Gets the response to the pending probe. */
     @Nullable Consumer<Liveness> onProbed;
 
-    /** Whether nobody listens any more. */
+    /** Whether the channel has been removed, or its node lost. */
     boolean gone;
 
     /** Limits the wait for the detach of a closed connection. */

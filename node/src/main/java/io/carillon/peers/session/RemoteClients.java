@@ -53,7 +53,7 @@ final class RemoteClients {
     private final Redirects redirects;
     private final Map<NodeId, Map<Long, RemoteClientChannel>> byNode = new HashMap<>();
 
-    /** Those whose node did not take what it was told, and does not know that yet. */
+    /** Channels for which a send has failed, and whose node has not been told so yet. */
     private final Set<RemoteClientChannel> broken = new LinkedHashSet<>();
 
     /** By node, the shards to which it has announced all its connections since it was lost. */
@@ -85,7 +85,7 @@ final class RemoteClients {
         return redirects;
     }
 
-    // What the node of a connection says.
+    // Messages from connections' nodes.
 
     void received(NodeId from, SessionMessage.ToLeader message) {
         switch (message) {
@@ -182,7 +182,10 @@ final class RemoteClients {
         return byNode.getOrDefault(node, Map.of()).get(number);
     }
 
-    /** Who says that; if nobody, its node is told that the connection has to announce itself. */
+    /**
+     * Returns the sender's channel. If it is unknown, tells its node to announce the connection
+     * again.
+     */
     private @Nullable RemoteClientChannel known(NodeId from, long number) {
         RemoteClientChannel channel = find(from, number);
         if (channel == null) {
@@ -198,7 +201,7 @@ final class RemoteClients {
                 "the session's shard leader has no record of this connection; reconnect");
     }
 
-    /** The node is out of reach: its connections are told nothing more. These are they. */
+    /** Removes and returns the channels of an unreachable node. Nothing more is sent to them. */
     Collection<RemoteClientChannel> lost(NodeId node) {
         announced.remove(node);
         redirects.forget(node);
@@ -213,7 +216,10 @@ final class RemoteClients {
         return lost.values();
     }
 
-    /** They have gone, without a word, but for those that were announced anew since. */
+    /**
+     * Treats lost connections as closed without a DISCONNECT, except those that were announced
+     * again.
+     */
     void gone(NodeId node, Collection<RemoteClientChannel> lost, LongPredicate rejoined) {
         Set<AttachmentKey> back = new HashSet<>();
         byNode.getOrDefault(node, Map.of())
@@ -277,13 +283,13 @@ final class RemoteClients {
         }
     }
 
-    // What shards say; see RemoteClientChannel.
+    // Calls from shards; see RemoteClientChannel.
 
     void attached(RemoteClientChannel channel, Attached answer) {
         long attachment = answer.attachment();
         channel.attachment = attachment;
         if (channel.gone) {
-            // The client never heard of it: its will is not published.
+            // The client never got its CONNACK, so its will is not published.
             shards.execute(channel.clientId(), attachment, Detach.unanswered(-1));
         } else {
             tell(
@@ -317,7 +323,7 @@ final class RemoteClients {
         }
     }
 
-    /** The last that a node hears of a connection under its number. */
+    /** Sends the last message for a connection number, and removes its channel. */
     void finish(RemoteClientChannel channel, SessionMessage.ToConnection answer) {
         if (!channel.gone) {
             if (answer instanceof Refused refused
@@ -340,7 +346,10 @@ final class RemoteClients {
         retryLater();
     }
 
-    /** The connections of broken links announce themselves again, once their node can be told. */
+    /**
+     * Tells the nodes of broken channels to announce those connections again, as soon as that can
+     * be sent.
+     */
     private void retry() {
         retrying = false;
         for (RemoteClientChannel channel : List.copyOf(broken)) {

@@ -8,7 +8,7 @@ import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.Attached;
 import org.jspecify.annotations.Nullable;
 
-/** A link to another node, under a number of its own. */
+/** A link to a leader on another node. Each link has its own number. */
 final class RemoteLeaderLink implements LeaderLink {
     private final Peers peers;
     private final NodeId leader;
@@ -67,7 +67,7 @@ final class RemoteLeaderLink implements LeaderLink {
         return tell(new SessionMessage.Command(number, command));
     }
 
-    /** Answers are taken from the current link only: there is nothing to end. */
+    /** There is nothing to end, because responses are accepted only from the current link. */
     @Override
     public @Nullable Attached end() {
         return null;

@@ -15,7 +15,10 @@ import java.util.SequencedSet;
 final class VanishedConnections {
     private static final int SLICE_CONNECTIONS = 8;
 
-    /** A connection's identity at its shard, whatever number its node gives it. */
+    /**
+     * Identifies a connection at its shard, independently of the link numbers that its node
+     * assigns.
+     */
     record AttachmentKey(String clientId, long attachment) {
         static AttachmentKey of(RemoteClientChannel channel) {
             return new AttachmentKey(channel.clientId(), channel.attachment);

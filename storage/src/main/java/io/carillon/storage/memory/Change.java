@@ -8,7 +8,6 @@ sealed interface Change {
 
     Space space();
 
-    /** Makes the change. */
     void applyTo(SpaceMap map);
 
     record Put(Space space, byte[] key, byte[] value) implements Change {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A list of changes to spaces that there are. */
+/** A list of changes, each checked to refer to an existing space. */
 final class MemoryBatch implements Batch {
     private final Consumer<Space> check;
     private List<Change> changes = new ArrayList<>();
@@ -60,7 +60,7 @@ final class MemoryBatch implements Batch {
         clear();
     }
 
-    /** The changes so far; the batch is empty afterwards. */
+    /** Returns the changes and clears the batch. */
     List<Change> take() {
         List<Change> taken = changes;
         clear();

@@ -8,7 +8,7 @@ import java.util.NoSuchElementException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A cursor over a map that nobody writes to while it is open. */
+/** A cursor over a map that is not modified while the cursor is open. */
 final class MemoryCursor implements Cursor {
     private final NavigableMap<byte[], byte[]> map;
     private final BooleanSupplier storeClosed;

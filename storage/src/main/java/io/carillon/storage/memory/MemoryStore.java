@@ -14,9 +14,9 @@ import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store in memory that keeps apart what is written and what is synced, so that a test can crash
- * it, fail it and hold its syncs. An open cursor makes the next write to its space copy the keys:
- * meant for tests of some hundred thousand keys, not for production.
+ * An in-memory store for tests. It distinguishes written from synced data, so that a test can crash
+ * it, fail it and block its syncs. A write to a space with an open cursor copies all its keys, so
+ * it suits a few hundred thousand keys at most.
  */
 public final class MemoryStore implements Store {
     private final Map<Space, SpaceMap> written = new HashMap<>();
@@ -79,7 +79,7 @@ public final class MemoryStore implements Store {
         checkWell();
         fail(writeFault);
         List<Change> changes = ((MemoryBatch) batch).take();
-        changes.forEach(change -> map(change.space())); // all or nothing
+        changes.forEach(change -> map(change.space())); // check first, so that the batch is atomic
         changes.forEach(change -> change.applyTo(map(change.space())));
         unsynced.add(changes);
         writes++;
@@ -115,17 +115,17 @@ public final class MemoryStore implements Store {
         notifyAll();
     }
 
-    /** The next write fails with the message, and with it the store. */
+    /** Makes the next write fail with this message, which fails the store. */
     public synchronized void failNextWrite(String message) {
         writeFault = message;
     }
 
-    /** The next sync fails with the message, and with it the store. */
+    /** Makes the next sync fail with this message, which fails the store. */
     public synchronized void failNextSync(String message) {
         syncFault = message;
     }
 
-    /** Every {@link #sync} blocks, also one that has begun, until {@link #releaseSyncs}. */
+    /** Blocks every {@link #sync} until {@link #releaseSyncs}. */
     public synchronized void holdSyncs() {
         syncsHeld = true;
     }
@@ -156,7 +156,7 @@ public final class MemoryStore implements Store {
         return value == null ? null : value.clone();
     }
 
-    /** Syncs that completed. */
+    /** Returns the number of completed syncs. */
     public synchronized long syncs() {
         return syncs;
     }
@@ -166,12 +166,12 @@ public final class MemoryStore implements Store {
         return unsynced.size();
     }
 
-    /** The power goes: this store is closed, and the result holds what was synced, no more. */
+    /** Simulates a power loss: closes this store and returns one with only the synced data. */
     public MemoryStore crash() {
         return crash(0);
     }
 
-    /** As {@link #crash()}, but the oldest {@code kept} of the unsynced batches got through. */
+    /** Like {@link #crash()}, but the oldest {@code kept} unsynced batches survive. */
     public synchronized MemoryStore crash(int kept) {
         MemoryStore next = new MemoryStore(written.keySet());
         durable.forEach(

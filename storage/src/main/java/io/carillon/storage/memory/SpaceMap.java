@@ -6,7 +6,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of one space. A cursor shares the map; a write while it is open goes to a copy. */
+/** The keys of one space. Cursors share the map, and a write copies it while any is open. */
 final class SpaceMap {
     private TreeMap<byte[], byte[]> map = new TreeMap<>(Arrays::compareUnsigned);
     private int readers;
@@ -16,13 +16,13 @@ final class SpaceMap {
         return map;
     }
 
-    /** The map as it is now, which no write changes until it is released. */
+    /** Returns the current map, which no write changes until it is released. */
     NavigableMap<byte[], byte[]> snapshot() {
         readers++;
         return map;
     }
 
-    /** Ends the use of a snapshot; once for each. */
+    /** Releases a snapshot. Call it once for each. */
     @SuppressWarnings("ReferenceEquality") // an equal copy has readers of its own
     void release(NavigableMap<byte[], byte[]> snapshot) {
         if (snapshot == map) {

@@ -1,6 +1,4 @@
-/**
- * The contract of a store in memory, for tests: faults to inject, crashes that lose the unsynced.
- */
+/** An in-memory store for tests, with fault injection and crashes that lose unsynced writes. */
 @NullMarked
 package io.carillon.storage.memory;
 

@@ -2,7 +2,7 @@ package io.carillon.storage.overlay;
 
 import io.carillon.storage.Space;
 
-/** One change of an entry. Its arrays are nobody else's and never written to. */
+/** One change of a log entry. It owns its arrays, which are never modified. */
 sealed interface Change {
 
     Space space();
@@ -13,6 +13,6 @@ sealed interface Change {
 
     record DeleteOnce(Space space, byte[] key) implements Change {}
 
-    /** Of at least one possible key: {@code from} is below {@code to}. */
+    /** Never an empty range: {@code from} is less than {@code to}. */
     record DeleteRange(Space space, byte[] from, byte[] to) implements Change {}
 }

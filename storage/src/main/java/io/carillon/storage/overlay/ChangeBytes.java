@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Changes as bytes, the same on the wire and on the disk: a version, then each change with its
- * kind, its space and one or two byte strings.
+ * The encoding of changes, both on the wire and on disk: a version, then each change with its kind,
+ * its space and one or two byte strings.
  *
- * <p>A space has a number within these bytes, in the order of first use; the name stands behind the
- * number where that is used first. Lengths take seven bits a byte, the low ones first. Any thread.
+ * <p>Spaces are numbered in order of first use, and the first use of a number is followed by the
+ * space's name. Lengths are varints: seven bits per byte, least significant first. Thread-safe.
  */
 public final class ChangeBytes {
     private static final int VERSION = 1;
@@ -36,7 +36,7 @@ public final class ChangeBytes {
         out = ByteBuffer.allocate(capacity);
     }
 
-    /** The changes of all, one after the other. */
+    /** Encodes all changes in order. */
     public static byte[] encode(List<Changes> all) {
         long bytes = 1;
         int count = 0;
@@ -95,10 +95,10 @@ public final class ChangeBytes {
     }
 
     /**
-     * Makes the changes in a batch, behind what that has already. After an error the batch may have
-     * some of them.
+     * Decodes the changes and appends them to a batch. After an error, the batch may contain some
+     * of them.
      *
-     * @throws IllegalArgumentException if the bytes are damaged or of a later release
+     * @throws IllegalArgumentException if the bytes are corrupt or were written by a later release
      * @throws io.carillon.storage.StorageException if the batch's store lacks a space
      */
     public static void writeTo(byte[] bytes, Batch batch) {

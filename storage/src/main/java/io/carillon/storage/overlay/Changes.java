@@ -5,8 +5,8 @@ import io.carillon.storage.Space;
 import java.util.List;
 
 /**
- * The changes of one log entry, in the order of their recording: made by {@link RecordedBatch},
- * never changed, so that it can be read through an {@link Overlay} now and written later.
+ * The immutable changes of one log entry, in the order in which {@link RecordedBatch} recorded
+ * them. They can be read through an {@link Overlay} now and written later.
  */
 public final class Changes {
     private final List<Change> list;
@@ -17,7 +17,7 @@ public final class Changes {
         this.sizeBytes = sizeBytes;
     }
 
-    /** Makes the same changes in another batch, behind what that has already. */
+    /** Appends the changes to a batch. */
     public void writeTo(Batch batch) {
         for (Change change : list) {
             switch (change) {
@@ -31,7 +31,7 @@ public final class Changes {
         }
     }
 
-    /** Bytes of all keys and values, exactly. */
+    /** Returns the exact size of all keys and values. */
     public long sizeBytes() {
         return sizeBytes;
     }

@@ -10,23 +10,23 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store below with a queue of entries over it that are not written there yet: reads see all of
- * them, the newest change of a key wins.
+ * Overlays a store with a queue of log entries that are not written to it yet. Reads see all of
+ * them, and a key's newest change wins.
  *
- * <p>{@link #commit} drops the oldest entry, once it is written below. The store may be ahead: it
- * may hold the oldest entries, in their order, before they are committed here; reads are the same.
+ * <p>{@link #commit} drops the oldest entry once it is in the store. The store may be ahead: it can
+ * already contain the oldest entries, in order, without affecting reads.
  *
- * <p>A cursor keeps to the moment of its opening, whatever is appended, committed, discarded or
- * written below meanwhile. Held open over a change of its space it costs one copy of that space's
- * index; closed before, as cursors should be, nothing.
+ * <p>A cursor sees the state at its opening, whatever is appended, committed, discarded or written
+ * later. Changing a space while it has an open cursor copies that space's index, so close cursors
+ * promptly.
  *
- * <p>A look-up costs the logarithm of the number of pending keys, and nothing where nothing is
- * pending. Memory is the pending entries' bytes and some 100 bytes for each change; whoever appends
- * bounds that by {@link #pendingBytes}. One thread.
+ * <p>A lookup is logarithmic in the number of pending keys, and free if there are none. Memory is
+ * the pending entries' bytes plus about 100 bytes per change; the caller limits it using {@link
+ * #pendingBytes}. Not thread-safe.
  */
 public final class Overlay implements StoreView {
 
-    /** An entry and the order of the first change that is newer. */
+    /** An entry, and the sequence number of the first change after it. */
     private record Entry(Changes changes, long end) {}
 
     private final StoreView below;
@@ -44,7 +44,7 @@ public final class Overlay implements StoreView {
         return below.footprint(space, from, to);
     }
 
-    /** The newest value of the key, or null; the caller's own copy. */
+    /** Returns a copy of the key's newest value, or null. */
     @Override
     public byte @Nullable [] get(Space space, byte[] key) {
         Pending pending = spaces.get(space);
@@ -68,7 +68,7 @@ public final class Overlay implements StoreView {
                 : new OverlayCursor(cursor, pending, from, to);
     }
 
-    /** Makes the changes of the newest entry readable. */
+    /** Appends an entry, making its changes readable. */
     public void append(Changes entry) {
         for (Change change : entry.list()) {
             forWriting(change.space()).apply(change, changes++);
@@ -78,9 +78,9 @@ public final class Overlay implements StoreView {
     }
 
     /**
-     * The oldest entry is in the store below: it leaves the overlay.
+     * Drops the oldest entry, which must be in the store by now.
      *
-     * @throws IllegalStateException if there is none
+     * @throws IllegalStateException if no entry is pending
      */
     public void commit() {
         Entry oldest = entries.poll();
@@ -93,7 +93,7 @@ public final class Overlay implements StoreView {
         }
     }
 
-    /** Drops all entries: what is read from here on is the store below. */
+    /** Drops all entries, so that reads see only the store. */
     public void discard() {
         entries.clear();
         spaces.clear();
@@ -105,7 +105,7 @@ public final class Overlay implements StoreView {
         return entries.size();
     }
 
-    /** Bytes of the keys and values of all pending entries, exactly. */
+    /** Returns the exact size of the keys and values of all pending entries. */
     public long pendingBytes() {
         return pendingBytes;
     }

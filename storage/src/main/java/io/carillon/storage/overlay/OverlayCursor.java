@@ -9,10 +9,10 @@ import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges a cursor of the store below with the pending changes of a space.
+ * Merges a cursor of the underlying store with a space's pending changes.
  *
- * <p>In the direction of the last move, {@code point} is the first pending key from where it stands
- * and {@code stored} the first key below; the nearer of the two is where it stands.
+ * <p>In the direction of the last move, {@code point} is the next pending key and {@code stored}
+ * the next stored key, counting the current position. The cursor is on the nearer of the two.
  */
 final class OverlayCursor implements Cursor {
 
@@ -27,7 +27,7 @@ final class OverlayCursor implements Cursor {
     private final NavigableMap<byte[], Pending.Point> points;
     private Map.@Nullable Entry<byte[], Pending.Point> point;
 
-    /** The key that the cursor below stands on; null if it stands nowhere. */
+    /** The underlying cursor's key, or null if it is not on a key. */
     private byte @Nullable [] stored;
 
     private boolean forward = true;
@@ -106,7 +106,7 @@ final class OverlayCursor implements Cursor {
         return settle();
     }
 
-    /** Passes over what is deleted, and stands on the nearer of the two. */
+    /** Skips deleted keys, and moves to the nearer of the pending and the stored key. */
     private boolean settle() {
         while (true) {
             leaveRanges();
@@ -129,7 +129,7 @@ final class OverlayCursor implements Cursor {
         }
     }
 
-    /** Moves the cursor below out of deleted ranges. */
+    /** Moves the underlying cursor past deleted ranges. */
     private void leaveRanges() {
         byte[] key = stored;
         while (key != null) {

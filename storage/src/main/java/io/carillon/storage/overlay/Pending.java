@@ -6,29 +6,29 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest pending change of each key of one space. Older ones need not be kept: entries are
- * committed oldest first, so nobody can come to see what a newer change hides.
+ * The newest pending change of each key in one space. Older changes need not be kept: entries are
+ * committed oldest first, so a hidden change never becomes visible again.
  *
- * <p>Two indexes: the keys that were put or deleted, and the ranges that were deleted, which never
- * overlap. A key that is in the first is newer than the range around it.
+ * <p>There are two indexes: keys that were put or deleted, and deleted ranges, which never overlap.
+ * A key in the first index is newer than any range that contains it.
  */
 final class Pending {
 
     /**
      * A key's newest change.
      *
-     * @param order its number among all changes of the overlay
+     * @param order its sequence number among all changes of the overlay
      * @param value null if the key was deleted
      */
     record Point(long order, byte @Nullable [] value) {}
 
-    /** A deleted range, or what newer ones have left of it. */
+    /** A deleted range, or the part of it that no newer range covers. */
     record Range(byte[] from, byte[] to, long order) {}
 
     private final NavigableMap<byte[], Point> points;
     private final NavigableMap<byte[], Range> ranges;
 
-    /** Cursors that walk this very object: it must not be changed while there are any. */
+    /** The number of open cursors on this object. It must not be modified while there are any. */
     private int cursors;
 
     Pending() {
@@ -41,7 +41,7 @@ final class Pending {
         ranges = new TreeMap<>(other.ranges);
     }
 
-    /** This, or a copy if a cursor walks it: what may be changed. */
+    /** Returns an object that may be modified: this one, or a copy if a cursor is open on it. */
     Pending forWriting() {
         return cursors == 0 ? this : new Pending(this);
     }
@@ -58,7 +58,6 @@ final class Pending {
         return points.isEmpty() && ranges.isEmpty();
     }
 
-    /** By key. */
     NavigableMap<byte[], Point> points() {
         return points;
     }
@@ -70,7 +69,7 @@ final class Pending {
         return holds ? floor.getValue() : null;
     }
 
-    /** Makes a change that is newer than all others. */
+    /** Applies a change that is newer than all others. */
     void apply(Change change, long order) {
         switch (change) {
             case Change.Put put -> points.put(put.key(), new Point(order, put.value()));
@@ -86,7 +85,10 @@ final class Pending {
         }
     }
 
-    /** Drops what is left of a change; newer ones, with the given order or a higher one, stay. */
+    /**
+     * Drops what remains of a change. Newer changes, whose order is at least {@code below}, are
+     * kept.
+     */
     void forget(Change change, long below) {
         switch (change) {
             case Change.Put put -> forget(put.key(), below);

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A batch that no store writes: it records its changes in memory, for {@link #take} to hand out as
- * one entry. Keys and values are copied.
+ * A batch that records its changes in memory instead of writing them, so that {@link #take} can
+ * return them as one log entry. Keys and values are copied.
  */
 public final class RecordedBatch implements Batch {
     private final List<Change> changes = new ArrayList<>();
@@ -45,13 +45,13 @@ public final class RecordedBatch implements Batch {
         return changes.isEmpty();
     }
 
-    /** Bytes of all keys and values, exactly. */
+    /** Returns the exact size of all keys and values. */
     @Override
     public long sizeBytes() {
         return sizeBytes;
     }
 
-    /** What was recorded; the batch is empty afterwards, for the next entry. */
+    /** Returns the recorded changes and clears the batch. */
     public Changes take() {
         Changes taken = new Changes(changes, sizeBytes);
         clear();

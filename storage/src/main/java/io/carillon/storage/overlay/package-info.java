@@ -1,6 +1,6 @@
 /**
- * What a leader has appended and not committed, readable over the store that does not have it yet.
- * Knows nothing of logs: entries are appended, committed oldest first, or all discarded.
+ * Lets a leader read its uncommitted changes on top of the store. Independent of the log: entries
+ * are appended, committed oldest first, or all discarded.
  */
 @NullMarked
 package io.carillon.storage.overlay;

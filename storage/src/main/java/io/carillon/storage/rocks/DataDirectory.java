@@ -14,7 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's data directory: RocksDB's files are in {@code db}, who has it open is in {@code owner}.
+ * A node's data directory. RocksDB's files are in {@code db}, and the file {@code owner} names the
+ * process that has it open.
  */
 final class DataDirectory {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.storage.rocks");
@@ -25,7 +26,7 @@ final class DataDirectory {
         this.dir = dir;
     }
 
-    /** Makes the directory if it isn't there, and checks that it can be used. */
+    /** Creates the directory if necessary, and checks that it is usable. */
     static DataDirectory prepare(Path dataDir) {
         Path dir = dataDir.toAbsolutePath().normalize();
         try {
@@ -67,8 +68,8 @@ final class DataDirectory {
     }
 
     /**
-     * Lets nobody else on this host read what is stored. Where the directory is another user's, as
-     * a mounted volume can be, that of RocksDB's files is closed instead.
+     * Prevents other users of this host from reading the data. If the directory belongs to another
+     * user, as a mounted volume can, its {@code db} subdirectory is restricted instead.
      */
     void closeToOthers() {
         if (PrivateFolder.close(dir)) {
@@ -77,7 +78,7 @@ final class DataDirectory {
         try {
             PrivateFolder.make(db());
         } catch (IOException e) {
-            LOG.debug("cannot create {}: {}", db(), reason(e)); // RocksDB says more
+            LOG.debug("cannot create {}: {}", db(), reason(e)); // RocksDB will report the details
         }
         if (!PrivateFolder.close(db())) {
             LOG.warn(
@@ -87,7 +88,10 @@ final class DataDirectory {
         }
     }
 
-    /** Writes down that this process has the directory open. Only for people and messages. */
+    /**
+     * Records that this process has the directory open. Used only for error messages, not as a
+     * lock.
+     */
     void claim() {
         ProcessHandle self = ProcessHandle.current();
         try {
@@ -97,7 +101,7 @@ final class DataDirectory {
         }
     }
 
-    /** Who has the directory open, as far as it is known. */
+    /** Describes the process that has the directory open. */
     String claimant() {
         try {
             return Files.readString(owner()).strip();
@@ -114,7 +118,7 @@ final class DataDirectory {
         }
     }
 
-    /** The bytes that RocksDB's files take. */
+    /** Returns the total size of RocksDB's files. */
     long bytes() {
         return bytes("");
     }
@@ -152,7 +156,7 @@ final class DataDirectory {
         }
     }
 
-    /** RocksDB would start empty over files that it has lost the head of. */
+    /** Refuses data files without a CURRENT file, because RocksDB would start empty over them. */
     private void checkNotHeadless() {
         if (!isNew() || !Files.isDirectory(db())) {
             return;

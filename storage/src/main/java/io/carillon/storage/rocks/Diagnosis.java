@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
-/** Turns RocksDB's errors into sentences that say what happened and what to do. */
+/** Turns RocksDB's errors into messages with the cause and the next step. */
 final class Diagnosis {
     private static final Pattern FAILED_READ =
             Pattern.compile("pread offset (\\d{1,18}) len (\\d{1,9}): (.+?): Input/output error");
@@ -71,7 +71,10 @@ final class Diagnosis {
         return new StorageException(start + detail + "; check the disk and the system's log", e);
     }
 
-    /** An error over RocksDB's write-ahead log doesn't name the file; its text log does. */
+    /**
+     * Finds the corrupt write-ahead log file in RocksDB's text log, because the error does not name
+     * it.
+     */
     private String damagedLog() {
         try (Stream<String> lines = Files.lines(directory.db().resolve("LOG"), ISO_8859_1)) {
             return lines.filter(line -> line.contains(".log: dropping"))

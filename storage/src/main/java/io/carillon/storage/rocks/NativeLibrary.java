@@ -9,17 +9,17 @@ import java.util.stream.Stream;
 import org.rocksdb.NativeLibraryLoader;
 
 /**
- * RocksDB's native code. The jar's copy has to be a file to be loaded: in the directory for
- * temporary files, or, where that can't be written or runs no programs, in the data directory. Not
- * there first, as a process ends when the disk fails that its code is mapped from. It is unlinked
- * as soon as it is mapped, so that nothing is left behind by a kill.
+ * Loads RocksDB's native library, which must first be extracted from the jar to a file. It goes to
+ * the temporary directory or, if that is read-only or mounted noexec, to the data directory. The
+ * latter is only a fallback, because a process crashes when the disk with its mapped code fails.
+ * The file is unlinked once it is mapped, so that a killed process leaves nothing behind.
  */
 final class NativeLibrary {
     private static boolean loaded;
 
     private NativeLibrary() {}
 
-    /** Loads the library unless this process has it already. */
+    /** Loads the library unless it is already loaded. */
     static synchronized void load(Path dataDir) {
         if (loaded) {
             return;

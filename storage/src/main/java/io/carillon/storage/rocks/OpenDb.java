@@ -25,9 +25,7 @@ import org.slf4j.LoggerFactory;
 final class OpenDb {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.storage.rocks");
 
-    /**
-     * The format of what is in the spaces' directory; raised when an older release can't read it.
-     */
+    /** The data format. Raise it when older releases can't read the data. */
     private static final int FORMAT = 2;
 
     /** The highest feature level whose data this release reads. */
@@ -40,7 +38,10 @@ final class OpenDb {
     private final List<ColumnFamilyHandle> handles;
     private final Map<Space, Family> bySpace = new HashMap<>();
 
-    /** A space's column family; its number is kept, as batches need it also when all is closed. */
+    /**
+     * A space's column family. Its ID is cached, because batches need it even after the store is
+     * closed.
+     */
     private record Family(ColumnFamilyHandle handle, int id) {
         Family(ColumnFamilyHandle handle) {
             this(handle, handle.getID());
@@ -124,7 +125,7 @@ final class OpenDb {
         rocks.resumeAllCompactions();
     }
 
-    /** Frees all; nothing may be in native code. */
+    /** Frees all native objects. No other call may be in native code. */
     void close(boolean sync) {
         try {
             if (sync) {

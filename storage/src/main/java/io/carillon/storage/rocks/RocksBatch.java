@@ -8,12 +8,12 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 
 /**
- * Changes in the form in which RocksDB keeps a batch in memory and in its log, built on this side
- * so that filling it crosses into native code once and not once a change.
+ * Builds a batch in RocksDB's own encoding in Java, so that writing it takes one native call
+ * instead of one per change.
  *
- * <p>The form is fixed by RocksDB's log on disk: eight bytes that stay zero, the number of changes
- * in four bytes with the lowest first, then for each change a tag, the column family, and the key
- * and value with their lengths; numbers in the latter are of variable length.
+ * <p>RocksDB's write-ahead log fixes the encoding: eight zero bytes, the number of changes as a
+ * little-endian int, then for each change a tag, the column family, and the key and value with
+ * their lengths. Column families and lengths are varints.
  */
 final class RocksBatch implements Batch {
     private static final int HEADER_BYTES = 12;
@@ -21,7 +21,7 @@ final class RocksBatch implements Batch {
     private static final int VARINT_BYTES_MAX = 5;
     private static final int BYTES_MIN = 4 << 10;
 
-    /** A batch that has grown beyond gives its memory back once it is written. */
+    /** A buffer that has grown beyond this size is released after the write. */
     private static final int BYTES_KEPT_MAX = 256 << 10;
 
     private static final byte DELETE = 0x4;
@@ -36,7 +36,7 @@ final class RocksBatch implements Batch {
     private final Set<Space> rangeDeleted = new HashSet<>();
 
     /**
-     * @param ids the number of each space's column family; throws for a space that isn't there
+     * @param ids returns a space's column family ID, and throws for an unknown space
      */
     RocksBatch(ToIntFunction<Space> ids) {
         this.ids = ids;
@@ -102,7 +102,7 @@ final class RocksBatch implements Batch {
         return rangeDeleted;
     }
 
-    /** The batch as RocksDB reads it. */
+    /** Returns the batch in RocksDB's encoding. */
     byte[] serialized() {
         for (int i = 0; i < Integer.BYTES; i++) {
             bytes[COUNT_AT + i] = (byte) (count >>> (Byte.SIZE * i));

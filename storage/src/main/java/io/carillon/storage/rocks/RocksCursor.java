@@ -11,8 +11,8 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
 
 /**
- * A cursor over one column family. Its lock is there for the store's closing, which may come from
- * another thread while the cursor is in native code.
+ * A cursor over one column family. It is synchronized because another thread may close the store
+ * while the cursor is in native code.
  */
 final class RocksCursor implements Cursor {
     // The iterator points into these three, so they live as long as it does.
@@ -25,7 +25,7 @@ final class RocksCursor implements Cursor {
     private final Consumer<RocksCursor> onClose;
     private boolean closed;
 
-    /** Whether it stands on a key: asked once a move, as asking crosses into native code. */
+    /** Whether the cursor is on a key. Cached after each move, to save native calls. */
     private boolean standing;
 
     RocksCursor(
@@ -98,7 +98,10 @@ final class RocksCursor implements Cursor {
         }
     }
 
-    /** A cursor that stands nowhere has come to the end, or failed to read. */
+    /**
+     * Returns whether the move found a key. If not, it distinguishes the end of the range from a
+     * read error.
+     */
     private boolean arrived() {
         standing = iterator.isValid();
         if (standing) {

@@ -4,17 +4,17 @@ package io.carillon.storage.rocks;
 public enum RocksFigure {
     /** Bytes of table files, those that are about to be deleted included. */
     TABLE_BYTES("rocksdb.total-sst-files-size", true),
-    /** Bytes of what is in memory and not in table files yet. */
+    /** Bytes in memtables, not yet flushed to table files. */
     MEMORY_BYTES("rocksdb.cur-size-all-mem-tables", true),
     /** Bytes that the block cache holds. */
     CACHE_BYTES("rocksdb.block-cache-usage", false),
-    /** About how many keys there are. */
+    /** The estimated number of keys. */
     KEYS("rocksdb.estimate-num-keys", true),
-    /** Bytes that compactions have to rewrite until the tables are in shape. */
+    /** The estimated bytes that pending compactions have to rewrite. */
     PENDING_COMPACTION_BYTES("rocksdb.estimate-pending-compaction-bytes", true),
-    /** Compactions that run now. */
+    /** The number of running compactions. */
     COMPACTIONS("rocksdb.num-running-compactions", false),
-    /** Bytes per second that writes are held back to; 0 if they are not. */
+    /** The rate to which writes are throttled, in bytes per second, or 0 if they are not. */
     DELAYED_WRITE_RATE("rocksdb.actual-delayed-write-rate", false),
     /** 1 while writes have to wait for compactions. */
     WRITES_STOPPED("rocksdb.is-write-stopped", false);
@@ -31,7 +31,7 @@ public enum RocksFigure {
         return property;
     }
 
-    /** Whether each space has its own, to be added up. */
+    /** Returns true if the figure is per space, and has to be summed. */
     boolean isOfEachSpace() {
         return ofEachSpace;
     }

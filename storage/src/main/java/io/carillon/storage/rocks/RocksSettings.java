@@ -1,20 +1,20 @@
 package io.carillon.storage.rocks;
 
 /**
- * The bounds of a store on RocksDB.
+ * The limits of a RocksDB store.
  *
- * @param blockCacheBytes what blocks of files may take in memory, with their indexes and filters
- * @param writeBufferBytes what written and not yet flushed data of all spaces may take in memory;
- *     the log that has to be read again at the next start is at most twice as long
- * @param diskBytesMax the store fails, as on a full disk, when its files would take more; 0 for no
- *     limit but the disk's own
- * @param salvage opens a store whose log is damaged in the middle with what comes before the
- *     damage, and drops the rest: for once, by a person who has decided so
+ * @param blockCacheBytes the memory for cached blocks, including indexes and filters
+ * @param writeBufferBytes the memory for unflushed data of all spaces; the write-ahead log to
+ *     replay at the next start is at most twice that
+ * @param diskBytesMax the file size at which the store fails as if the disk were full, or 0 for no
+ *     limit
+ * @param salvage opens a store whose write-ahead log is corrupt in the middle, discarding
+ *     everything after the corruption; meant for one start, at an operator's request
  */
 public record RocksSettings(
         long blockCacheBytes, long writeBufferBytes, long diskBytesMax, boolean salvage) {
 
-    /** 64 MiB of cache, 128 MiB of write buffers, the whole disk, no salvage. */
+    /** 64 MiB of cache, 128 MiB of write buffers, no disk limit and no salvage. */
     public static final RocksSettings DEFAULT = new RocksSettings(64L << 20, 128L << 20, 0, false);
 
     public RocksSettings {

@@ -32,11 +32,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A store on RocksDB: one column family for each space, one write-ahead log for all.
+ * A store on RocksDB, with one column family per space and one write-ahead log for all.
  *
- * <p>A write goes to the log in the system's memory, so it outlives the process but not the power;
- * {@link #sync} brings the log to the disk. A cursor keeps the files and the memory of its moment
- * alive: close it soon.
+ * <p>A write reaches the log in the operating system's page cache, so it survives a crash of the
+ * process but not a power loss; {@link #sync} writes it to disk. An open cursor pins files and
+ * memtables, so close it promptly.
  */
 public final class RocksStore implements Store {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.storage.rocks");
@@ -88,10 +88,10 @@ public final class RocksStore implements Store {
     }
 
     /**
-     * Opens the store in the directory, or makes it.
+     * Opens the store in the directory, or creates it.
      *
-     * @param spaces all that the store has; one that it lacks is made
-     * @throws StorageException if it can't be used; the message says why and what to do
+     * @param spaces all spaces of the store; missing ones are created
+     * @throws StorageException if it is unusable; the message gives the cause and the next step
      */
     public static RocksStore open(Path dataDir, Collection<Space> spaces, RocksSettings settings) {
         DataDirectory directory = DataDirectory.prepare(dataDir);
@@ -124,12 +124,12 @@ public final class RocksStore implements Store {
         }
     }
 
-    /** The directory that it is in, as an absolute path. */
+    /** Returns the data directory as an absolute path. */
     public Path dataDir() {
         return directory.path();
     }
 
-    /** True if it was not there before this opening, which made it. */
+    /** Returns true if opening the store created it. */
     public boolean isNew() {
         return isNew;
     }
@@ -298,7 +298,7 @@ public final class RocksStore implements Store {
         return directory.bytes();
     }
 
-    /** What RocksDB says now; 0 once the store is closed. Does not touch the disk. */
+    /** Returns a current statistic, or 0 once the store is closed. Does not access the disk. */
     public long read(RocksFigure figure) {
         long stamp = inUse.readLock();
         try {
@@ -316,12 +316,11 @@ public final class RocksStore implements Store {
     }
 
     /**
-     * Makes a data directory of all that was written before the call, while this one is in use.
-     * Files that will not change are shared, where the file system can. Blocks for the disk;
-     * closing waits for it.
+     * Creates a data directory with all earlier writes, while this store stays in use. Immutable
+     * files are hard-linked if the file system allows. Blocks on the disk, and delays closing.
      *
-     * @param dataDir that isn't there; what is there after a failure is useless
-     * @throws StorageException if it can't be made
+     * @param dataDir must not exist; after a failure, its contents are unusable
+     * @throws StorageException if the copy fails
      */
     public void copyTo(Path dataDir) {
         long stamp = enter();

@@ -27,7 +27,7 @@ import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBufferManager;
 import org.rocksdb.WriteOptions;
 
-/** RocksDB's options for the load of a broker, and the native objects that they need. */
+/** RocksDB's options, tuned for a broker's load, and the native objects that they need. */
 final class Tuning implements AutoCloseable {
     /** RocksDB's default size of a table file. */
     static final long FILE_BYTES_MAX = 64L << 20;
@@ -41,7 +41,10 @@ final class Tuning implements AutoCloseable {
     private static final int BLOCK_BYTES = 16 << 10;
     private static final long SYNC_STEP_BYTES = 1L << 20;
 
-    /** A compaction reads that much of each of its files at once, with small buffers a part. */
+    /**
+     * The read-ahead of a compaction for each input file. With small write buffers, it is a
+     * fraction of those.
+     */
     private static final long READ_AHEAD_BYTES_MAX = 2L << 20;
 
     private static final int READ_AHEAD_PART = 32;
@@ -56,16 +59,16 @@ final class Tuning implements AutoCloseable {
     private static final long CACHE_SHARDS_MAX = 64;
     private static final double CACHE_INDEX_SHARE = 0.5;
 
-    // A file in which half of any such stretch of entries are deletions is compacted soon, so
-    // that reads at the head of a queue don't walk over what was consumed.
+    // A file is compacted early if half the entries in any such window are deletions, so that reads
+    // at the head of a queue don't have to skip the tombstones of consumed messages.
     private static final long DELETION_WINDOW_ENTRIES = 4_096;
     private static final long DELETION_TRIGGER_ENTRIES = 2_048;
 
     /** The first read after a range deletion sorts all those of the memtable again. */
     private static final int MEMTABLE_RANGE_DELETIONS_MAX = 16_384;
 
-    // Each log file names the one before and its last change, so that a missing or shortened one in
-    // the middle is found. Java has no setter for it.
+    // Each log file refers to the previous one and its last change, so that a missing or truncated
+    // file is detected. The Java API has no setter for this.
     private static final Properties LOG_CHAIN = new Properties();
 
     static {
@@ -103,7 +106,7 @@ final class Tuning implements AutoCloseable {
         return space;
     }
 
-    /** Into RocksDB's log without waiting for the disk. */
+    /** Writes go to RocksDB's log without a sync. */
     WriteOptions write() {
         return write;
     }
@@ -143,8 +146,7 @@ final class Tuning implements AutoCloseable {
     }
 
     private void configureDb(RocksSettings settings) throws RocksDBException {
-        // The manager books what it counts in a cache. In that of the blocks it would push them
-        // out.
+        // The manager charges memtables to a cache. In the block cache, they would evict blocks.
         Cache account = owned(new LRUCache(settings.writeBufferBytes()));
         db.setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
@@ -166,7 +168,8 @@ final class Tuning implements AutoCloseable {
                         Math.min(
                                 READ_AHEAD_BYTES_MAX,
                                 settings.writeBufferBytes() / READ_AHEAD_PART))
-                // The store fails for good at the first error: nothing may mend itself behind it.
+                // The first error fails the store permanently, so RocksDB must not resume
+                // automatically.
                 .setMaxBgErrorResumeCount(0)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
                 .setMaxLogFileSize(LOG_FILE_BYTES_MAX)
@@ -211,7 +214,8 @@ final class Tuning implements AutoCloseable {
                 .setLevel0SlowdownWritesTrigger(2 * WriteStall.LEVEL0_FILES_MAX)
                 .setLevel0StopWritesTrigger(3 * WriteStall.LEVEL0_FILES_MAX)
                 .setBottommostCompressionType(CompressionType.LZ4_COMPRESSION)
-                // Level 0 is rewritten soon and is the write path; what stays is worth the time.
+                // The first levels are on the write path and are rewritten soon. Only long-lived
+                // data is worth compressing.
                 .setCompressionPerLevel(
                         List.of(
                                 CompressionType.NO_COMPRESSION,
@@ -223,14 +227,18 @@ final class Tuning implements AutoCloseable {
                                 CompressionType.LZ4_COMPRESSION));
     }
 
-    /** Only the options of a database with one column family can set this; they can be copied. */
+    /**
+     * Returns options with the deletion collector. Only {@code Options} has a setter for it, so
+     * they are copied from there.
+     */
     private ColumnFamilyOptions deletionAware() {
         TablePropertiesCollectorFactory deletions =
                 owned(
                         TablePropertiesCollectorFactory.NewCompactOnDeletionCollectorFactory(
                                 DELETION_WINDOW_ENTRIES, DELETION_TRIGGER_ENTRIES, 0));
-        // Blocks of deleted tables leave the cache, and give their memory back. No setter either.
-        // With a lower value RocksDB gives up on a table whose first blocks are not cached.
+        // Evicts the blocks of deleted tables from the cache, which frees their memory. This has no
+        // setter either. With a lower value, RocksDB gives up on a table whose first blocks are not
+        // cached.
         Properties uncache = new Properties();
         uncache.setProperty("uncache_aggressiveness", "10000");
         Options single =

@@ -1,4 +1,4 @@
-/** The store on RocksDB, and the only import of it. Only on platform threads. */
+/** The RocksDB store. Only this package imports RocksDB. Use it only on platform threads. */
 @NullMarked
 package io.carillon.storage.rocks;
 
