@@ -272,6 +272,16 @@ groups:
           panel: Failures / Bridges connected
           runbook: "`carillonctl bridge list` reports the error. Check the remote broker and the credentials."
 
+      - alert: CarillonBridgeStalled
+        expr: max by (job, bridge) (carillon_bridge_stalled_seconds) > 300
+        labels:
+          severity: warning
+        annotations:
+          summary: "Bridge {{ $labels.bridge }} makes no progress"
+          description: "It can connect, but every attempt to forward a message has failed for five minutes."
+          panel: Failures / Bridges connected
+          runbook: "`carillonctl bridge list` reports the cause. Check the remote broker's quotas, and the bridge's publishRate."
+
       - alert: CarillonBridgeMissesMessages
         expr: |-
           sum by (job, bridge) (

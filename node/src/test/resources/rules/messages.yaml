@@ -135,6 +135,22 @@ tests:
         expr: ALERTS{alertstate="firing"}
         exp_samples: []
 
+  - name: a bridge that is connected but stalled, and one that is only throttled
+    interval: 1m
+    input_series:
+      - series: carillon_bridge_stalled_seconds{job="c", node="a", bridge="stalled"}
+        values: 0+60x9 0x10
+      - series: carillon_bridge_stalled_seconds{job="c", node="a", bridge="throttled"}
+        values: 1x20
+    promql_expr_test:
+      - eval_time: 8m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonBridgeStalled", alertstate="firing", job="c", bridge="stalled", severity="warning"}', value: 1}
+      - eval_time: 12m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples: []
+
   - name: a stalled work queue, one that drains an old backlog, and one with dead letters
     interval: 1m
     input_series:

@@ -5,6 +5,7 @@ import io.carillon.loop.AnyThread;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Topic;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -39,6 +40,7 @@ final class Bridge implements Link.User {
     private final BridgeDirection in;
     private final ReconnectDelay delay;
     private final LinkHistory history;
+    private final Remotes remotes;
     private final Topic stateTopic;
     private final BridgeState state;
     private final BooleanSupplier isCurrent;
@@ -62,7 +64,6 @@ final class Bridge implements Link.User {
     private boolean paused;
     private boolean enrolled;
 
-    private int nextRemote;
     private String tried = "";
 
     /** Each change of leadership or end of a link makes what is under way void. */
@@ -75,6 +76,7 @@ final class Bridge implements Link.User {
             Setup setup,
             BridgeDirection out,
             BridgeDirection in,
+            LinkHistory history,
             BridgeState state,
             BooleanSupplier isCurrent,
             CompletableFuture<Void> caughtUp) {
@@ -89,7 +91,8 @@ final class Bridge implements Link.User {
                         setup.config().retryMillisMax(),
                         setup.config().given().retryMax(),
                         setup.random());
-        this.history = new LinkHistory(setup.config().remote().v5());
+        this.history = history;
+        this.remotes = new Remotes(setup.config().remote().addresses());
         this.stateTopic = Topic.of(setup.config().stateTopic());
     }
 
@@ -143,10 +146,16 @@ final class Bridge implements Link.User {
         if (!looking) {
             looking = true;
             setup.onLoop(
-                    setup.home().leads(setup.sessionId()),
-                    (led, _) -> {
+                    setup.home().backlog(setup.sessionId()),
+                    (backlog, _) -> {
                         looking = false;
-                        decided(Boolean.TRUE.equals(led));
+                        decided(backlog != null);
+                        if (backlog != null) {
+                            history.queueIs(backlog);
+                        }
+                        if (link != null) {
+                            link.poll();
+                        }
                     });
         }
     }
@@ -171,6 +180,7 @@ final class Bridge implements Link.User {
 
     private void takeOver() {
         here = true;
+        history.mirror.restart(false);
         state.apart("", "", setup.clock().millis());
         tell("0");
         enrol();
@@ -210,8 +220,7 @@ final class Bridge implements Link.User {
 
     private void subscribe(Set<String> found, int current) {
         if (!found.isEmpty() && found.equals(setup.out().filters())) {
-            out.retained().inherited();
-            in.retained().inherited();
+            history.inherited();
             enrolled(current, null);
             return;
         }
@@ -246,8 +255,8 @@ final class Bridge implements Link.User {
                     });
             return;
         }
-        List<BindAddress> remotes = setup.config().remote().addresses();
-        BindAddress remote = remotes.get(nextRemote++ % remotes.size());
+        BindAddress remote = remotes.current();
+        Set<InetAddress> failed = remotes.tried();
         tried = remote.toString();
         CompletableFuture<ConnectAttempt> prepared = new CompletableFuture<>();
         setup.network()
@@ -256,7 +265,8 @@ final class Bridge implements Link.User {
                         () -> {
                             try {
                                 prepared.complete(
-                                        ConnectAttempt.prepare(setup.config().remote(), remote));
+                                        ConnectAttempt.prepare(
+                                                setup.config().remote(), remote, failed));
                             } catch (IOException | RuntimeException e) {
                                 prepared.completeExceptionally(e);
                             }
@@ -265,6 +275,7 @@ final class Bridge implements Link.User {
                 prepared,
                 (connectAttempt, failure) -> {
                     if (connectAttempt != null && current == attempt) {
+                        remotes.attempting(connectAttempt);
                         Link opened = new Link(setup, connectAttempt, out, in, history, this);
                         link = opened;
                         opened.open(delay.takeQuietMillis());
@@ -313,9 +324,9 @@ final class Bridge implements Link.User {
         boolean wasConnected = state.isConnected();
         state.apart(tried, cause, setup.clock().millis());
         boolean forwarded = wasConnected && forwarded() > forwardedBefore;
-        if (retryMillis >= 0 || (forwarded && loss != Loss.ERROR)) {
-            // Only the same broker knows what was in flight, or can show that a message is poison.
-            nextRemote--;
+        // Only the same broker knows what was in flight, or can show that a message is poison.
+        if (retryMillis < 0 && (!forwarded || loss == Loss.ERROR)) {
+            remotes.advance();
         }
         if (wasConnected) {
             tell("0");

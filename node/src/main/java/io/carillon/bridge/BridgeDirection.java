@@ -1,7 +1,7 @@
 package io.carillon.bridge;
 
+import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.loop.OnEventLoop;
-import io.carillon.mqtt.packet.BridgeGreeting;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Puback;
@@ -13,8 +13,13 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.session.PublishOutcome.Dropped;
+import io.carillon.shard.api.RetainedMarker;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,6 +43,12 @@ import org.slf4j.LoggerFactory;
 final class BridgeDirection implements RetryWindow.Output {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.bridge");
 
+    /** By then, the sending broker has repeated its messages. */
+    private static final long IDLE_MILLIS = 5_000;
+
+    /** A new connection may reach a healthier node, or get a new quota. */
+    private static final long REJECTED_MILLIS_MAX = 60_000;
+
     private static final Message IN_QUEUE = Message.of(Topic.of("$queued"), new byte[0]);
 
     /** The two connections, as one direction sees them. */
@@ -54,6 +65,9 @@ final class BridgeDirection implements RetryWindow.Output {
          * @param full runs if the dead-letter queue is full; null makes the bridge wait instead
          */
         boolean deadLetter(Publish packet, String reason, Runnable stored, @Nullable Runnable full);
+
+        /** Has the topic's current retained value queued, and then runs the task. */
+        void requeueRetained(Topic topic, Runnable then);
 
         void later(long millis, Runnable task);
 
@@ -78,8 +92,17 @@ final class BridgeDirection implements RetryWindow.Output {
     /** Messages of QoS 2 that the receiving broker takes at QoS 1 only. */
     private final BitSet lowered = new BitSet();
 
+    /**
+     * From the oldest unconfirmed QoS 0 value on: what was sent, and whether it is such a value.
+     */
+    private final LinkedHashMap<Integer, Boolean> unconfirmed = new LinkedHashMap<>();
+
     private final RetryWindow window = new RetryWindow(this);
-    private final RetainedSync retained = new RetainedSync();
+    private final AckWatch acks = new AckWatch();
+    private final Pace pace;
+    private final Stall stall;
+    private long settled;
+    private boolean awaitsPace;
     private @Nullable Ends ends;
     private boolean retrying;
     private boolean refusalLogged;
@@ -94,12 +117,15 @@ final class BridgeDirection implements RetryWindow.Output {
             String name,
             TopicMap topics,
             LoopMark mark,
+            BridgeConfig.Rate rate,
             DirectionCounts counts,
             InstantSource clock) {
         this.name = name;
         this.topics = topics;
         this.mark = mark;
         this.counts = counts;
+        this.pace = new Pace(rate);
+        this.stall = new Stall(counts.stalledMillis());
         this.clock = clock;
     }
 
@@ -111,11 +137,12 @@ final class BridgeDirection implements RetryWindow.Output {
      */
     void begin(Ends connected, boolean fresh) {
         ends = connected;
-        retrying = window.lacksWitness();
+        awaitsPace = false;
+        acks.begin();
+        unconfirmed.clear();
+        retrying = !stall.describe().isEmpty();
         if (retrying) {
-            later(
-                    0,
-                    () -> connected.report("retrying a message that keeps closing the connection"));
+            later(0, () -> connected.report(stall.describe()));
         }
         window.begin(fresh);
         MqttClient to = connected.to();
@@ -131,21 +158,70 @@ final class BridgeDirection implements RetryWindow.Output {
 
     /** A message of the sending broker. */
     void publish(Publish packet) {
+        publish(packet, false);
+    }
+
+    /** The same, but it may also be one that this bridge has forwarded before. */
+    void publish(Publish packet, boolean mayReturn) {
         if (!packet.dup() && unfinished.get(packet.packetId())) {
             // An operator skipped the identifier's last message, which the receiver may still know.
             ends().to().write(new Pubrel(packet.packetId()));
             forgotten.set(packet.packetId());
         }
-        if (mark.isIn(packet.message().properties())) {
+        if (isOwn(RetainedMarker.CHANGED, packet)) {
+            ends().requeueRetained(packet.message().topic(), () -> skip(packet));
+        } else if (!mayReturn && mark.isIn(packet.message().properties())) {
             counts.loops().increment();
-            acknowledge(packet, ReasonCode.SUCCESS);
+            skip(packet);
         } else {
             window.add(packet);
         }
     }
 
-    RetainedSync retained() {
-        return retained;
+    /** A remote broker's subscription identifiers mean nothing here. */
+    private boolean isOwn(RetainedMarker marker, Publish packet) {
+        return !ends().isIncoming() && marker.isOn(packet);
+    }
+
+    /** Acknowledges a message that the receiving broker does not need. */
+    void skip(Publish packet) {
+        acknowledge(packet, ReasonCode.SUCCESS);
+    }
+
+    /** How many QoS 1 and 2 messages it has ever acknowledged to the sending broker. */
+    long settled() {
+        return settled;
+    }
+
+    /** The sending broker's messages that are in its in-flight window. */
+    int inFlight() {
+        BitSet ids = (BitSet) unfinished.clone();
+        window.pendingIds().forEach(ids::set);
+        return ids.cardinality();
+    }
+
+    /**
+     * Call periodically. Returns why the remote broker needs a new connection, or null.
+     *
+     * @param upMillis the age of this one
+     */
+    @Nullable String checkProgress(long upMillis) {
+        if (window.pendingIds().isEmpty() && upMillis > IDLE_MILLIS) {
+            recovered(); // an operator may have skipped the message
+        }
+        if (ends().isIncoming()) {
+            return null;
+        }
+        long waited = acks.poll(ends().to(), isToCarillon());
+        if (waited > 0) {
+            String cause =
+                    receiver() + " did not acknowledge a message within " + waited / 1_000 + " s";
+            stall.failed(cause, nowMillis() - waited);
+            return cause + "; if it limits the rate, set bridges." + name + ".publishRate";
+        }
+        return Math.min(upMillis, stall.millis()) >= REJECTED_MILLIS_MAX && window.isRejecting()
+                ? stall.describe()
+                : null;
     }
 
     /** Sends what the link has room for. Returns false if it can take no more messages. */
@@ -157,6 +233,16 @@ final class BridgeDirection implements RetryWindow.Output {
     @Override
     public boolean hasRoom() {
         return ends().isIncoming() || ends().to().hasRoom();
+    }
+
+    @Override
+    public boolean isDue() {
+        long millis = pace.waitMillis(nowMillis());
+        if (millis > 0 && !awaitsPace) {
+            awaitsPace = true;
+            later(millis, () -> awaitsPace = false);
+        }
+        return millis == 0;
     }
 
     @Override
@@ -186,7 +272,8 @@ final class BridgeDirection implements RetryWindow.Output {
             acknowledge(packet, ReasonCode.SUCCESS);
             return false;
         }
-        QoS qos = packet.qos().min(to.server().maximumQos());
+        boolean confirmByPing = isOwn(RetainedMarker.VALUE, packet);
+        QoS qos = confirmByPing ? QoS.AT_MOST_ONCE : packet.qos().min(to.server().maximumQos());
         Publish renamed =
                 new Publish(
                         new Message(
@@ -205,18 +292,38 @@ final class BridgeDirection implements RetryWindow.Output {
         } else if (!to.write(renamed)) {
             deadLetter(packet, "it exceeds the Maximum Packet Size of " + receiver());
             return false;
+        }
+        pace.sent(renamed.message().bytes(), nowMillis());
+        if (confirmByPing) {
+            unconfirmed.put(packet.packetId(), true);
+            to.afterPing(() -> confirmUpTo(packet.packetId()));
+            return true;
         } else if (!qos.acknowledged()) {
-            if (packet.retain()) {
-                retained.forwardedAtQos0(to.nowMillis());
-            }
             counts.passed().increment();
             acknowledge(packet, ReasonCode.SUCCESS);
+            return false;
         } else if (qos != packet.qos()) {
             lowered.set(packet.packetId());
         } else if (qos == QoS.EXACTLY_ONCE) {
             unfinished.set(packet.packetId());
         }
-        return qos.acknowledged();
+        acks.sent(packet.packetId(), nowMillis());
+        if (!unconfirmed.isEmpty()) {
+            unconfirmed.put(packet.packetId(), false);
+        }
+        return true;
+    }
+
+    /** The receiver has read that packet, and so the QoS 0 messages before it. */
+    private void confirmUpTo(int id) {
+        List<Integer> arrived = new ArrayList<>(0);
+        while (unconfirmed.containsKey(id)) {
+            Map.Entry<Integer, Boolean> oldest = unconfirmed.pollFirstEntry();
+            if (oldest.getValue()) {
+                arrived.add(oldest.getKey());
+            }
+        }
+        arrived.forEach(each -> answer(each, QoS.AT_LEAST_ONCE, ReasonCode.SUCCESS, null));
     }
 
     /** The sending broker lets an identifier go. */
@@ -226,6 +333,8 @@ final class BridgeDirection implements RetryWindow.Output {
         if (to.server().maximumQos() != QoS.EXACTLY_ONCE
                 || !to.write(new Pubrel(packet.packetId()))) {
             ends().from().write(new Pubcomp(packet.packetId()));
+        } else {
+            acks.sent(packet.packetId(), nowMillis());
         }
     }
 
@@ -235,9 +344,17 @@ final class BridgeDirection implements RetryWindow.Output {
             case Puback(int id, ReasonCode reason, var text, _) -> {
                 QoS qos = lowered.get(id) ? QoS.EXACTLY_ONCE : QoS.AT_LEAST_ONCE;
                 lowered.clear(id);
+                confirmUpTo(id);
+                acks.answered(id, nowMillis());
+                window.stored(id);
                 answer(id, qos, reason, text);
             }
             case Pubrec(int id, ReasonCode reason, var text, _) -> {
+                confirmUpTo(id);
+                acks.answered(id, nowMillis());
+                if (ends().isIncoming() || reason.isError()) {
+                    window.stored(id); // this broker does not wait for PUBREL
+                }
                 if (!forgotten.get(id)) {
                     answer(id, QoS.EXACTLY_ONCE, reason, text);
                 }
@@ -247,6 +364,8 @@ final class BridgeDirection implements RetryWindow.Output {
                     forgotten.clear(id);
                 } else {
                     unfinished.clear(id);
+                    acks.answered(id, nowMillis());
+                    window.stored(id);
                     ends().from().write(new Pubcomp(id));
                 }
             }
@@ -256,8 +375,10 @@ final class BridgeDirection implements RetryWindow.Output {
 
     private void answer(int id, QoS qos, ReasonCode reason, @Nullable String text) {
         if (!reason.isError()) {
-            counts.passed().increment();
-            settle(id, qos, ReasonCode.SUCCESS);
+            pace.accepted(nowMillis());
+            if (settle(id, qos, ReasonCode.SUCCESS)) {
+                counts.passed().increment();
+            }
             return;
         }
         String cause =
@@ -283,8 +404,12 @@ final class BridgeDirection implements RetryWindow.Output {
             return;
         }
         Failure failure = Failure.ofAcknowledgement(reason, isToCarillon());
+        if (failure == Failure.THROTTLED) {
+            pace.throttled(nowMillis());
+        }
         if (failure != Failure.FINAL) {
             retrying = true;
+            stall.failed(cause, nowMillis());
             ends().report("retrying a message, because " + cause);
         }
         if (failure == Failure.FINAL && !ends().isIncoming() && window.forget(id)) {
@@ -305,13 +430,17 @@ final class BridgeDirection implements RetryWindow.Output {
         }
     }
 
-    private void settle(int id, QoS qos, ReasonCode reason) {
-        acknowledge(id, qos, reason);
+    private boolean settle(int id, QoS qos, ReasonCode reason) {
         recovered();
-        window.accepted(id);
+        boolean done = window.accepted(id);
+        if (done) {
+            acknowledge(id, qos, reason);
+        }
+        return done;
     }
 
     private void recovered() {
+        stall.end();
         if (retrying) {
             retrying = false;
             ends().report("");
@@ -321,7 +450,16 @@ final class BridgeDirection implements RetryWindow.Output {
     /** The receiving broker has ended the connection; see {@link RetryWindow#ended}. */
     long lost(@Nullable ReasonCode reason, String cause) {
         boolean pipeClosed = reason == null && ends().isIncoming();
-        return end(
+        if (!window.pendingIds().isEmpty()) {
+            stall.failed(cause, nowMillis());
+        }
+        if (!ends().isIncoming()
+                && (reason == ReasonCode.MESSAGE_RATE_TOO_HIGH
+                        || reason == ReasonCode.QUOTA_EXCEEDED)
+                && !isToCarillon()) {
+            pace.throttled(nowMillis());
+        }
+        return window.ended(
                 pipeClosed ? Failure.TEMPORARY : Failure.ofDisconnect(reason, isToCarillon()),
                 cause);
     }
@@ -332,19 +470,7 @@ final class BridgeDirection implements RetryWindow.Output {
 
     /** The connections have ended, through no fault of a message. */
     void end() {
-        end(Failure.TEMPORARY, "");
-    }
-
-    private long end(Failure failure, String cause) {
-        if (ends != null
-                && retained.ended(ends.to().nowMillis(), window.unsent().hasRetainedQos0())) {
-            LOG.warn(
-                    "bridge {}: the connection ended while retained QoS 0 messages were on their way to {}; sending them again once a connection has lasted {} s",
-                    name,
-                    receiver(),
-                    retained.postponedMillis() / 1_000);
-        }
-        return window.ended(failure, cause);
+        window.ended(Failure.TEMPORARY, "");
     }
 
     @Override
@@ -364,9 +490,15 @@ final class BridgeDirection implements RetryWindow.Output {
                         acknowledge(packet, ReasonCode.SUCCESS);
                     }
                 };
-        if (!packet.qos().acknowledged() || !ends().deadLetter(packet, reason, stored, full)) {
+        boolean qos0 = !packet.qos().acknowledged() || isOwn(RetainedMarker.VALUE, packet);
+        if (qos0 || !ends().deadLetter(packet, reason, stored, full)) {
             drop(packet, reason);
         }
+    }
+
+    @Override
+    public void foundPoison() {
+        pace.forgetEstimate();
     }
 
     @Override
@@ -393,7 +525,10 @@ final class BridgeDirection implements RetryWindow.Output {
      */
     private void acknowledge(int id, QoS qos, ReasonCode reason) {
         MqttClient from = ends().from();
-        ReasonCode code = from.version().hasProperties() ? reason : ReasonCode.SUCCESS;
+        // Some services disconnect a client that answers with an error.
+        boolean takesErrors = !ends().isIncoming() || from.isCarillon();
+        ReasonCode code = takesErrors ? reason : ReasonCode.SUCCESS;
+        settled += qos.acknowledged() ? 1 : 0;
         switch (qos) {
             case AT_MOST_ONCE -> {}
             case AT_LEAST_ONCE -> from.write(new Puback(id, code));
@@ -417,7 +552,7 @@ final class BridgeDirection implements RetryWindow.Output {
     }
 
     private boolean isToCarillon() {
-        return ends().isIncoming() || BridgeGreeting.isIn(ends().to().server().userProperties());
+        return ends().isIncoming() || ends().to().isCarillon();
     }
 
     private String receiver() {

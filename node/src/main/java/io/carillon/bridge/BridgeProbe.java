@@ -10,15 +10,21 @@ import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.ReasonCode;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Tests address, TLS and credentials of a bridge without taking over its remote session. */
 final class BridgeProbe implements MqttClient.User {
     private static final long TIMEOUT_MILLIS = 8_000;
+
+    /** A name's time is divided among its addresses, but a handshake needs some of it. */
+    private static final int SHARES_MAX = 3;
 
     private final Connect connect;
     private final CompletableFuture<Optional<String>> failure = new CompletableFuture<>();
@@ -42,9 +48,7 @@ final class BridgeProbe implements MqttClient.User {
         List<String> outcomes = new ArrayList<>();
         for (BindAddress address : remote.addresses()) {
             try {
-                ConnectAttempt attempt = ConnectAttempt.prepare(remote, address);
-                new BridgeProbe(remote, attempt)
-                        .connect(setup, attempt, TIMEOUT_MILLIS / remote.addresses().size());
+                connectToAny(setup, address);
                 outcomes.add(address + " accepted the connection");
                 return String.join("; ", outcomes);
             } catch (IOException e) {
@@ -52,6 +56,27 @@ final class BridgeProbe implements MqttClient.User {
             }
         }
         throw new IOException(String.join("; ", outcomes));
+    }
+
+    private static void connectToAny(Setup setup, BindAddress name) throws IOException {
+        BridgeRemoteConfig remote = setup.config().remote();
+        int count = ConnectAttempt.resolve(name.host()).size();
+        long timeoutMillis =
+                TIMEOUT_MILLIS / remote.addresses().size() / Math.min(count, SHARES_MAX);
+        long endMillis = setup.monotonicMillis() + TIMEOUT_MILLIS / remote.addresses().size();
+        Set<InetAddress> tried = new HashSet<>();
+        while (true) {
+            ConnectAttempt attempt = ConnectAttempt.prepare(remote, name, tried);
+            try {
+                new BridgeProbe(remote, attempt).connect(setup, attempt, timeoutMillis);
+                return;
+            } catch (IOException e) {
+                if (attempt.isLast() || setup.monotonicMillis() >= endMillis) {
+                    throw e;
+                }
+                tried.add(attempt.address().getAddress());
+            }
+        }
     }
 
     private void connect(Setup setup, ConnectAttempt attempt, long timeoutMillis)

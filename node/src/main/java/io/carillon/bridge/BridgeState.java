@@ -50,7 +50,14 @@ public record BridgeState(
         return now.connected() && !now.problem().isEmpty();
     }
 
+    /** For how long its attempts to forward a message have failed, although it could connect. */
+    public long stalledSeconds() {
+        return Math.max(out.stalledMillis().get(), in.stalledMillis().get()) / 1_000;
+    }
+
     void elsewhere() {
+        out.stalledMillis().set(0);
+        in.stalledMillis().set(0);
         last.set(Status.ELSEWHERE);
     }
 

@@ -188,8 +188,11 @@ public final class Bridges {
                 new TopicMap(setup.in().rules(), limits.topicLevelsMax(), limits.topicBytesMax());
         return new Bridge(
                 setup,
-                new BridgeDirection(setup.name(), out, mark, state.out(), clock),
-                new BridgeDirection(setup.name(), in, mark, state.in(), clock),
+                new BridgeDirection(
+                        setup.name(), out, mark, setup.config().rate(), state.out(), clock),
+                new BridgeDirection(
+                        setup.name(), in, mark, BridgeConfig.Rate.UNLIMITED, state.in(), clock),
+                new LinkHistory(setup, new IncomingTopics(setup, in), mark),
                 state,
                 () -> connectors.bridges().isCurrent(definition),
                 connectors.store().caughtUp());

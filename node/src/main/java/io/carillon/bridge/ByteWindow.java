@@ -70,6 +70,14 @@ final class ByteWindow {
         requested(-pings, nowMillis);
     }
 
+    long pings() {
+        return pings;
+    }
+
+    long pingResponses() {
+        return pingResponses;
+    }
+
     /** A PINGRESP may overtake acknowledgements, or come unasked during a long upload. */
     void pingAnswered(long nowMillis) {
         if (pingResponses == pings) {

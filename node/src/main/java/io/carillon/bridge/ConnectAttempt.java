@@ -8,6 +8,7 @@ import io.carillon.config.schema.BindAddress;
 import io.carillon.pem.CertificateFile;
 import io.carillon.remote.RemoteFiles;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -15,10 +16,14 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,24 +31,26 @@ import org.jspecify.annotations.Nullable;
  * for each try, so that a new address, certificate or token is taken up without a restart.
  *
  * @param remote as configured, for the log
+ * @param isLast whether the name has no other address that is still untried
  */
 record ConnectAttempt(
         BindAddress remote,
         InetSocketAddress address,
+        boolean isLast,
         byte @Nullable [] password,
         @Nullable SslContext tls) {
 
     /**
      * Looks the address up and reads the files; blocks on both.
      *
+     * @param tried the addresses to pass over, unless the name has no others
      * @throws IOException if one of them fails, with the cause
      */
-    static ConnectAttempt prepare(BridgeRemoteConfig config, BindAddress remote)
+    static ConnectAttempt prepare(
+            BridgeRemoteConfig config, BindAddress remote, Set<InetAddress> tried)
             throws IOException {
-        InetSocketAddress address = remote.toSocketAddress();
-        if (address.isUnresolved()) {
-            throw new UnknownHostException("the host " + remote.host() + " cannot be resolved");
-        }
+        List<InetAddress> all = resolve(remote.host());
+        List<InetAddress> untried = all.stream().filter(each -> !tried.contains(each)).toList();
         Optional<Path> file = config.passwordFile();
         byte[] password =
                 file.isPresent()
@@ -51,18 +58,39 @@ record ConnectAttempt(
                         : config.password().map(text -> text.getBytes(UTF_8)).orElse(null);
         return new ConnectAttempt(
                 remote,
-                address,
+                new InetSocketAddress(
+                        (untried.isEmpty() ? all : untried).getFirst(), remote.port()),
+                untried.size() <= 1,
                 password,
-                config.tls().isPresent() ? context(config.tls().get()) : null);
+                config.tls().isPresent() ? context(config.tls().get(), config.alpn()) : null);
     }
 
-    private static SslContext context(RemoteTlsConfig config) throws IOException {
+    static List<InetAddress> resolve(String host) throws UnknownHostException {
+        try {
+            return Arrays.stream(InetAddress.getAllByName(host)).distinct().toList();
+        } catch (UnknownHostException _) {
+            throw new UnknownHostException("the host " + host + " cannot be resolved");
+        }
+    }
+
+    private static SslContext context(RemoteTlsConfig config, Optional<String> alpn)
+            throws IOException {
         // Not OPENSSL_REFCNT: nobody releases an attempt that is ready after its loop has stopped.
         SslContextBuilder builder =
                 SslContextBuilder.forClient()
                         .sslProvider(OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
                         .protocols("TLSv1.2", "TLSv1.3")
                         .endpointIdentificationAlgorithm(config.verifyHost() ? "HTTPS" : null);
+        alpn.ifPresent(
+                name ->
+                        builder.applicationProtocolConfig(
+                                new ApplicationProtocolConfig(
+                                        ApplicationProtocolConfig.Protocol.ALPN,
+                                        ApplicationProtocolConfig.SelectorFailureBehavior
+                                                .NO_ADVERTISE,
+                                        ApplicationProtocolConfig.SelectedListenerFailureBehavior
+                                                .ACCEPT,
+                                        name)));
         if (config.ca().isPresent()) {
             builder.trustManager(CertificateFile.read(config.ca().get()));
         }

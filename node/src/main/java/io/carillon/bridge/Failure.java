@@ -11,6 +11,8 @@ enum Failure {
     TEMPORARY,
     /** See {@link Suspect}. */
     UNCLEAR,
+    /** Probably a rate limit, but it may be a quota that this message always exceeds. */
+    THROTTLED,
     /** The broker or the network has closed the connection; see {@link CloseProbe}. */
     CLOSED;
 
@@ -18,8 +20,8 @@ enum Failure {
     static Failure ofAcknowledgement(ReasonCode reason, boolean fromCarillon) {
         return switch (reason) {
             case NOT_AUTHORIZED, TOPIC_NAME_INVALID, PAYLOAD_FORMAT_INVALID -> FINAL;
-            // Other subscribers may have it, and would get each retry.
-            case QUOTA_EXCEEDED -> FINAL;
+            // A Carillon's other subscribers have it, and would get each retry.
+            case QUOTA_EXCEEDED -> fromCarillon ? FINAL : THROTTLED;
             default -> fromCarillon ? TEMPORARY : UNCLEAR;
         };
     }

@@ -2,7 +2,6 @@ package io.carillon.bridge;
 
 import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.loop.OnEventLoop;
-import io.carillon.mqtt.packet.BridgeGreeting;
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.ConnackProperties;
 import io.carillon.mqtt.packet.Disconnect;
@@ -16,10 +15,11 @@ import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
-import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.Unsuback;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -65,11 +65,13 @@ final class Link implements MqttClient.User {
     private final MqttClient remote;
     private final List<Future<?>> timers = new ArrayList<>();
     private @Nullable MqttClient local;
-    private @Nullable RemoteSubscriber subscribing;
+    private @Nullable RetainedFetch fetch;
     private boolean remoteAsked;
     private boolean remoteAnswered;
     private long askedMillis;
+    private long upSinceMillis;
     private long quietMillis;
+    private boolean stalled;
     private boolean up;
     private boolean closed;
 
@@ -111,7 +113,10 @@ final class Link implements MqttClient.User {
         if (isRemote(client)) {
             remoteAsked = true;
             askedMillis = setup.monotonicMillis();
-            client.connect(RemoteEnd.connect(setup, attempt), history.bridgeBit.isSet());
+            boolean hint = history.hint.isSet();
+            client.connect(
+                    RemoteEnd.connect(setup, attempt, hint),
+                    hint && !client.version().hasProperties());
         } else {
             client.connect(LocalEnd.connect(setup, inflightMax()), false);
         }
@@ -121,8 +126,7 @@ final class Link implements MqttClient.User {
         BridgeConfig config = setup.config();
         int announced = remote.server().receiveMaximum();
         boolean unknown =
-                announced == ConnackProperties.DEFAULT.receiveMaximum()
-                        && !BridgeGreeting.isIn(remote.server().userProperties());
+                announced == ConnackProperties.DEFAULT.receiveMaximum() && !remote.isCarillon();
         boolean qos2 = setup.out().all().stream().anyMatch(each -> each.qos() == QoS.EXACTLY_ONCE);
         return unknown && qos2 && !config.given().inflightMax()
                 ? UNANNOUNCED_RECEIVE_MAXIMUM
@@ -135,10 +139,20 @@ final class Link implements MqttClient.User {
             case Connack connack -> connected(from, connack);
             case Publish _, Pubrel _, Puback _, Pubrec _, Pubcomp _ when !up ->
                     fail(name(from) + " sent a " + packet.name() + " before CONNACK");
-            case Suback suback -> subscribed(from, suback);
+            case Suback _, Unsuback _ when !up -> {}
+            case Suback suback when isRemote(from) -> fetch().subscribed(suback);
+            case Suback _ -> history.resend.acknowledged(); // this broker refuses a bridge nothing
+            case Unsuback unsuback -> fetch().unsubscribed(unsuback);
+            case Publish publish when isRemote(from) -> {
+                fetch().incoming(publish);
+                if (!in.drain()) {
+                    from.pause();
+                }
+            }
             case Publish publish -> {
-                direction(from).publish(publish);
-                if (!isRemote(from) && !out.drain()) {
+                fetch().outgoing(publish);
+                out.publish(publish);
+                if (!out.drain()) {
                     from.pause();
                 }
             }
@@ -149,7 +163,7 @@ final class Link implements MqttClient.User {
                             from,
                             reason,
                             name(from) + " sent DISCONNECT: " + reason + inBrackets(text));
-            case Pingresp _, Unsuback _ -> {}
+            case Pingresp _ -> {}
             default -> fail(name(from) + " sent a " + packet.name());
         }
     }
@@ -162,13 +176,11 @@ final class Link implements MqttClient.User {
         }
         from.accepted(connack.properties());
         if (!connack.sessionPresent()) {
-            out.retained().restart();
-            in.retained().restart();
-            history.newRemoteSession |= isRemote(from);
+            history.newSession(!isRemote(from));
         }
         if (!isRemote(from)) {
             begin(from, connack.sessionPresent());
-        } else if (history.bridgeBit.accepted()) {
+        } else if (history.hint.accepted()) {
             remote.pause();
             local = LocalEnd.open(setup, this);
         } else {
@@ -189,9 +201,20 @@ final class Link implements MqttClient.User {
                         + inBrackets(connack.properties().reasonString());
         if (isRemote(from)) {
             switch (reason) {
-                case UNSUPPORTED_PROTOCOL_VERSION -> {
-                    history.bridgeBit.rejected();
+                case UNSUPPORTED_PROTOCOL_VERSION,
+                        IMPLEMENTATION_SPECIFIC_ERROR,
+                        PROTOCOL_ERROR,
+                        MALFORMED_PACKET,
+                        UNSPECIFIED_ERROR -> {
+                    if (history.hint.rejected(reason != ReasonCode.UNSPECIFIED_ERROR)) {
+                        fail(Loss.ERROR, cause + "; trying to connect as an ordinary client", 0);
+                        return;
+                    }
                     cause += "; see " + key("protocol");
+                    if (setup.config().remote().stateTopic().isPresent()) {
+                        cause +=
+                                ", and " + key("remoteStateTopic") + ", which needs retained wills";
+                    }
                 }
                 case BAD_USER_NAME_OR_PASSWORD, NOT_AUTHORIZED ->
                         cause += "; check " + key("userName") + " and " + key("passwordFile");
@@ -206,10 +229,15 @@ final class Link implements MqttClient.User {
         up = true;
         out.begin(new Ends(here, remote), !localPresent);
         in.begin(new Ends(remote, here), history.newRemoteSession);
-        history.newRemoteSession = false;
         history.roundTripMillis = remote.roundTripMillis();
-        subscribe(out.retained(), () -> subscribeLocally(here));
-        subscribe(in.retained(), this::subscribeRemotely);
+        upSinceMillis = setup.monotonicMillis();
+        boolean retains = here.server().retainAvailable() && remote.server().retainAvailable();
+        fetch =
+                new RetainedFetch(
+                        setup, remote, out, in, history, retains, () -> turnEnded(remote));
+        fetch.begin(history.newRemoteSession, history.backlog.messages());
+        history.newRemoteSession = false;
+        resendRetained(here);
         RemoteEnd.tell(setup, remote, true);
         Integer serverKeepAlive = remote.server().serverKeepAliveSeconds();
         remote.keepAlive(
@@ -223,19 +251,30 @@ final class Link implements MqttClient.User {
             later(quietMillis, () -> quietMillis = 0);
         }
         user.up(attempt.remote().toString());
-        remote.resume();
+        turnEnded(remote);
     }
 
-    private void subscribe(RetainedSync retained, Runnable subscribe) {
-        subscribe.run();
-        if (retained.postponedMillis() > 0) {
-            later(
-                    retained.postponedMillis(),
-                    () -> {
-                        retained.resume();
-                        subscribe.run();
-                    });
+    /** Call twice a second. */
+    void poll() {
+        if (!up || closed || local == null) {
+            return;
         }
+        long upMillis = setup.monotonicMillis() - upSinceMillis;
+        in.checkProgress(upMillis);
+        String stall = out.checkProgress(upMillis);
+        if (stall != null) {
+            stalled = true;
+            ended(remote, ReasonCode.QUOTA_EXCEEDED, stall); // what such a broker does not say
+            return;
+        }
+        fetch().poll(history.backlog.messages());
+        resendRetained(local);
+        turnEnded(remote);
+    }
+
+    /** Without a queue, nothing shows which side has changed a topic, and this one prevails. */
+    private void resendRetained(MqttClient here) {
+        history.resend.poll(here, setup.config().cleanStart() || fetch().isCurrent());
     }
 
     private void later(long millis, Runnable task) {
@@ -247,48 +286,6 @@ final class Link implements MqttClient.User {
         timers.removeIf(Future::isDone);
         if (!closed) {
             timers.add(setup.loop().schedule(turn, millis, TimeUnit.MILLISECONDS));
-        }
-    }
-
-    private void subscribeLocally(MqttClient here) {
-        if (out.retained().isNeeded()) {
-            setup.out().subscribe(here, RetainHandling.ALWAYS);
-        } else if (!history.subscribedLocally) {
-            setup.out().subscribe(here, RetainHandling.NEVER); // a QoS may have changed
-        }
-    }
-
-    private void subscribeRemotely() {
-        // Before 5.0 a SUBSCRIBE brings all retained messages, whether wanted or not.
-        boolean retained = in.retained().isNeeded();
-        if (remote.version().hasProperties() || retained || !history.subscribedRemotely) {
-            subscribing =
-                    RemoteSubscriber.begin(
-                            setup.in(),
-                            remote,
-                            retained ? RetainHandling.ALWAYS : RetainHandling.IF_NEW);
-        }
-    }
-
-    /** This broker refuses a bridge nothing. */
-    private void subscribed(MqttClient from, Suback suback) {
-        if (!isRemote(from)) {
-            history.subscribedLocally = true;
-            out.retained().subscribed(setup.monotonicMillis());
-        } else if (subscribing != null) {
-            subscribing.answered(
-                    suback,
-                    (filter, reason) ->
-                            LOG.warn(
-                                    "bridge {}: {} rejected the subscription to {}: {}",
-                                    setup.name(),
-                                    name(from),
-                                    filter,
-                                    reason));
-            if (subscribing.isComplete()) {
-                history.subscribedRemotely = true;
-                in.retained().subscribed(setup.monotonicMillis());
-            }
         }
     }
 
@@ -304,6 +301,14 @@ final class Link implements MqttClient.User {
         if (up && quietMillis == 0 && local != null && out.drain()) {
             local.resume();
         }
+        if (up
+                && !closed
+                && local != null
+                && in.drain()
+                && local.isWritable()
+                && !fetch().holdsIncoming()) {
+            remote.resume();
+        }
         remote.flush();
         if (local != null) {
             local.flush();
@@ -315,13 +320,11 @@ final class Link implements MqttClient.User {
         if (!up) {
             return;
         }
-        if (!isRemote(client) && writable) {
-            remote.resume();
-        } else if (!isRemote(client)) {
-            remote.pause();
-        } else if (writable) {
+        if (writable) {
             // Not now: this may be the middle of a write.
             setup.loop().execute(() -> turnEnded(client));
+        } else if (!isRemote(client)) {
+            remote.pause();
         }
     }
 
@@ -335,7 +338,7 @@ final class Link implements MqttClient.User {
 
     private void unanswered() {
         if (!remote.hasTimedOut()) {
-            history.bridgeBit.unanswered();
+            history.hint.unanswered();
         }
         if (setup.monotonicMillis() - askedMillis > history.roundTripMillis / 2) {
             // The CONNECT may have begun an empty session, which the next CONNACK reports as
@@ -357,9 +360,10 @@ final class Link implements MqttClient.User {
         boolean network =
                 isRemote(by)
                         && (by.hasTimedOut()
+                                || stalled
                                 || reason == ReasonCode.KEEP_ALIVE_TIMEOUT
                                 || (reason == null && !rejected));
-        boolean idle = network && mayBeMessage && retryMillis < 0 && !remote.wasBusy();
+        boolean idle = network && mayBeMessage && retryMillis < 0 && !remote.wasBusy() && !stalled;
         if (isRemote(by) && (idle || reason == ReasonCode.SESSION_TAKEN_OVER)) {
             cause += "; if this repeats, check that " + key("clientId") + " is unique";
         }
@@ -396,6 +400,7 @@ final class Link implements MqttClient.User {
                 remote.hasTimedOut()
                         ? ByteWindow.INITIAL_BYTES
                         : Math.min(remote.window().limit(), 8 * ByteWindow.INITIAL_BYTES);
+        history.resend.connectionEnded();
         out.end();
         in.end();
         timers.forEach(each -> each.cancel(false));
@@ -403,6 +408,10 @@ final class Link implements MqttClient.User {
         if (local != null) {
             local.close();
         }
+    }
+
+    private RetainedFetch fetch() {
+        return Objects.requireNonNull(fetch, "not connected");
     }
 
     private BridgeDirection direction(MqttClient from) {
@@ -479,6 +488,20 @@ final class Link implements MqttClient.User {
                         }
                     });
             return true;
+        }
+
+        @Override
+        public void requeueRetained(Topic topic, Runnable then) {
+            setup.onLoop(
+                    setup.home().requeueRetained(setup.sessionId(), topic),
+                    (_, failure) -> {
+                        if (failure != null) {
+                            fail("cannot read a retained message: " + MqttClient.text(failure));
+                        } else if (!closed) {
+                            then.run();
+                            from.flush();
+                        }
+                    });
         }
 
         @Override

@@ -6,6 +6,7 @@ import io.carillon.mqtt.codec.MalformedPacket;
 import io.carillon.mqtt.codec.PacketDecoder;
 import io.carillon.mqtt.codec.PacketEncoder;
 import io.carillon.mqtt.codec.Side;
+import io.carillon.mqtt.packet.BridgeGreeting;
 import io.carillon.mqtt.packet.ConnackProperties;
 import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.MqttVersion;
@@ -30,7 +31,9 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
@@ -83,6 +86,12 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
     private final User user;
     private final PacketEncoder encoder;
     private final ByteWindow window = new ByteWindow();
+
+    /** What runs once the ping of that number is answered. */
+    private record AfterPing(long ping, Runnable task) {}
+
+    private final Queue<AfterPing> afterPings = new ArrayDeque<>(0);
+    private ToLongFunction<Channel> undeliveredBytes = _ -> 0;
     private PacketDecoder decoder;
     private ConnackProperties server = ConnackProperties.DEFAULT;
     private @Nullable ChannelHandlerContext context;
@@ -130,6 +139,11 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
     /** What the server's CONNACK says; the standard's defaults before. */
     ConnackProperties server() {
         return server;
+    }
+
+    /** Whether the server has identified itself as one. */
+    boolean isCarillon() {
+        return BridgeGreeting.isIn(server.userProperties());
     }
 
     /** The server has accepted the connection. */
@@ -242,6 +256,30 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
         flush();
     }
 
+    /**
+     * Runs the task once the broker has read all that was written so far. One ping is in flight at
+     * a time, so that a stream of messages shares them.
+     */
+    void afterPing(Runnable task) {
+        afterPings.add(new AfterPing(window.pings() + 1, task));
+    }
+
+    private void pingAnswered() {
+        window.pingAnswered(nowMillis());
+        while (!closed
+                && !afterPings.isEmpty()
+                && afterPings.element().ping() <= window.pingResponses()) {
+            afterPings.remove().task().run();
+        }
+    }
+
+    /** Whether TCP has delivered all bytes, as far as this host can tell. */
+    boolean hasLeftThisHost() {
+        return !withholding
+                && context != null
+                && undeliveredBytes.applyAsLong(context.channel()) == 0;
+    }
+
     @Override
     public boolean sendFiller(int bytes, Runnable delivered) {
         filler = new Filler(bytes, delivered);
@@ -281,6 +319,9 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
         if (withholding) {
             return;
         }
+        if (!afterPings.isEmpty() && afterPings.element().ping() > window.pings()) {
+            write(PINGREQ);
+        }
         ByteBuf out = unsent;
         unsent = null;
         if (out != null && context != null && !closed) {
@@ -295,8 +336,9 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
     }
 
     /** Pings the server, and times out after two intervals without a response or progress. */
-    void keepAlive(int seconds, StallAllowance known, ToLongFunction<Channel> undeliveredBytes) {
+    void keepAlive(int seconds, StallAllowance known, ToLongFunction<Channel> undelivered) {
         stalls = known;
+        undeliveredBytes = undelivered;
         if (context != null && !closed && seconds > 0) {
             keepAliveMillis = 1_000L * seconds;
             Channel channel = context.channel();
@@ -307,10 +349,10 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
         }
     }
 
-    private void tick(int keepAliveSeconds, long undeliveredBytes) {
+    private void tick(int keepAliveSeconds, long undelivered) {
         boolean alive = pollHeard() || paused || withholding;
         silentSeconds = alive ? 1 : silentSeconds + 1;
-        stalledSeconds = window.pollProgress(undeliveredBytes) || alive ? 1 : stalledSeconds + 1;
+        stalledSeconds = window.pollProgress(undelivered) || alive ? 1 : stalledSeconds + 1;
         long limit = 2L * keepAliveSeconds + roundTripMillis / 1_000;
         long slowest = (long) (window.awaitedBytes() / ByteWindow.SLOWEST_BYTES_PER_MILLI / 1_000);
         if (silentSeconds >= limit + slowest) {
@@ -515,7 +557,7 @@ final class MqttClient extends ChannelInboundHandlerAdapter implements CloseProb
         switch (packet) {
             case Puback ack -> window.answered(ack.packetId(), nowMillis());
             case Pubrec ack -> window.answered(ack.packetId(), nowMillis());
-            case Pingresp _ -> window.pingAnswered(nowMillis());
+            case Pingresp _ -> pingAnswered();
             case Unsuback ack -> {
                 window.answered(ack.packetId(), nowMillis());
                 continueFiller();

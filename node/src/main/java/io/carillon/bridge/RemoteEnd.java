@@ -11,6 +11,7 @@ import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.mqtt.packet.Will;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
@@ -68,7 +69,7 @@ final class RemoteEnd {
     }
 
     /** Asks for the bridge's session there. */
-    static Connect connect(Setup setup, ConnectAttempt attempt) {
+    static Connect connect(Setup setup, ConnectAttempt attempt, boolean greet) {
         BridgeConfig config = setup.config();
         BridgeRemoteConfig remote = config.remote();
         Message down = state(remote, false);
@@ -89,7 +90,7 @@ final class RemoteEnd {
                         true,
                         null,
                         null,
-                        BridgeGreeting.PROPERTIES));
+                        greet ? BridgeGreeting.PROPERTIES : UserProperties.NONE));
     }
 
     /** Tells the other broker's clients whether the bridge is up, if that is wanted. */

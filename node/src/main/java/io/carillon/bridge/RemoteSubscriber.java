@@ -13,7 +13,7 @@ import java.util.function.BiConsumer;
  */
 @OnEventLoop
 final class RemoteSubscriber {
-    private static final int FILTERS_MAX = 8;
+    static final int FILTERS_MAX = 8;
 
     private final TopicMappings mappings;
     private final MqttClient client;
@@ -38,6 +38,10 @@ final class RemoteSubscriber {
         List<TopicMappings.Passage> all = mappings.all();
         return new TopicMappings(
                 all.subList(answered, Math.min(answered + FILTERS_MAX, all.size())));
+    }
+
+    boolean hasAnswer() {
+        return answered > 0;
     }
 
     boolean isComplete() {

@@ -2,7 +2,10 @@ package io.carillon.bridge;
 
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.shard.api.RetainedMarker;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,12 +32,18 @@ final class RetryWindow {
 
         boolean hasRoom();
 
+        /** Whether the rate allows a message now. If not, {@link #drain} is called once it does. */
+        boolean isDue();
+
         CloseProbe.Wire wire();
 
         /** False if the message was settled without the need for an answer. */
         boolean send(Publish packet, boolean again);
 
         void deadLetter(Publish packet, String reason);
+
+        /** The failures so far were those of one message, not of the rate. */
+        void foundPoison();
 
         void reconnect(String cause);
     }
@@ -46,6 +55,7 @@ final class RetryWindow {
     private final Set<Integer> failed = new HashSet<>();
     private final SendQueue unsent = new SendQueue();
     private final Witnesses witnesses = new Witnesses();
+    private final RetainedOrder order = new RetainedOrder();
     private final Output output;
     private @Nullable Suspect suspect;
     private long bytes;
@@ -84,6 +94,9 @@ final class RetryWindow {
 
     void add(Publish packet) {
         if (!packet.qos().acknowledged()) {
+            if (oneAtATime) {
+                order.passed(packet, pending.values());
+            }
             unsent.add(packet);
             drain();
             return;
@@ -91,6 +104,9 @@ final class RetryWindow {
         int id = packet.packetId();
         if (pending.containsKey(id)) {
             return;
+        }
+        if (!packet.dup()) {
+            order.forget(id);
         }
         if (pending.isEmpty() && !isSuspect(id)) {
             acquit();
@@ -102,17 +118,16 @@ final class RetryWindow {
         boolean copied = bytes < COPIES_BYTES_MAX || pending.size() < 2;
         pending.put(id, copied ? packet : null);
         bytes += copied ? packet.message().bytes() : 0;
-        if (oneAtATime) {
-            resume();
-        } else {
+        if (!oneAtATime) {
             unsent.add(packet);
-            drain();
         }
+        drain();
     }
 
     /** Sends what the link has room for. */
     void drain() {
-        while (!unsent.isEmpty() && output.hasRoom()) {
+        resume();
+        while (!unsent.isEmpty() && output.hasRoom() && maySend(unsent.first())) {
             Publish packet = unsent.remove();
             if (packet.qos().acknowledged()) {
                 send(packet);
@@ -120,6 +135,20 @@ final class RetryWindow {
                 output.send(packet, false);
             }
         }
+    }
+
+    private boolean maySend(Publish packet) {
+        return !order.mustWait(packet) && output.isDue();
+    }
+
+    /** The identifiers of the messages that the receiving broker has not accepted. */
+    Set<Integer> pendingIds() {
+        return Collections.unmodifiableSet(pending.keySet());
+    }
+
+    /** The receiving broker has stored the message, which at QoS 2 may be as late as PUBCOMP. */
+    void stored(int id) {
+        order.landed(id);
     }
 
     SendQueue unsent() {
@@ -131,6 +160,16 @@ final class RetryWindow {
         return lacksWitness;
     }
 
+    /** Whether it waits to retry a message that was rejected on this connection. */
+    boolean isRejecting() {
+        return paused && holdMillis == 0 && rejections > 0;
+    }
+
+    /** Whether no message waits for a retry. */
+    boolean isCurrent() {
+        return !oneAtATime || pending.isEmpty();
+    }
+
     boolean mayGetMore(int inflightMax) {
         return pending.size() < inflightMax && bytes < COPIES_BYTES_MAX / 4;
     }
@@ -140,9 +179,21 @@ final class RetryWindow {
         holdMillis = millis;
     }
 
-    void accepted(int id) {
+    /** Returns false if the message stays pending, to be sent again. */
+    boolean accepted(int id) {
         boolean wasOldest = !pending.isEmpty() && oldest() == id;
-        remove(id);
+        Publish packet = pending.get(id);
+        // Subscribers must end with the newer value, also if this node fails before the retry.
+        boolean again =
+                packet != null
+                        && order.passed(packet, pending.values())
+                        && packet.qos() == QoS.AT_LEAST_ONCE;
+        if (again) {
+            sent.remove(id);
+            sendOneAtATime();
+        } else {
+            remove(id);
+        }
         if (wasOldest) {
             witnesses.clear();
             acquit();
@@ -150,6 +201,19 @@ final class RetryWindow {
             suspect.witnessed();
         }
         resume();
+        return !again;
+    }
+
+    private void sendOneAtATime() {
+        oneAtATime = true;
+        unsent.keepQos0(passing -> order.passed(passing, sentOrFailed()));
+    }
+
+    private List<@Nullable Publish> sentOrFailed() {
+        List<@Nullable Publish> packets = new ArrayList<>();
+        sent.forEach(id -> packets.add(pending.get(id)));
+        failed.forEach(id -> packets.add(pending.get(id)));
+        return packets;
     }
 
     /** A repeat that still waits must not follow its PUBREL, or it would count as a new message. */
@@ -164,6 +228,7 @@ final class RetryWindow {
     boolean forget(int id) {
         boolean known = sent.contains(id);
         if (known) {
+            order.landed(id);
             remove(id);
             resume();
         }
@@ -176,15 +241,20 @@ final class RetryWindow {
         if (!sent.remove(id)) {
             return;
         }
+        order.landed(id);
         if (failure == Failure.FINAL) {
             deadLetter(id, cause);
         } else {
-            failed.add(id);
-            oneAtATime = true;
-            unsent.keepQos0();
-            if (failure == Failure.UNCLEAR && oldest() == id) {
+            if (failure != Failure.THROTTLED) {
+                failed.add(id); // throttled ones are pipelined again, at a lower rate
+            }
+            sendOneAtATime();
+            if (failure != Failure.TEMPORARY && oldest() == id) {
+                if (failure == Failure.THROTTLED) {
+                    suspectOldest().throttled();
+                }
                 blame(cause, false);
-            } else if (failure == Failure.UNCLEAR && witness) {
+            } else if (failure != Failure.TEMPORARY && witness) {
                 witnesses.failed(id);
             }
             if (!witnessDue && !paused) {
@@ -209,6 +279,7 @@ final class RetryWindow {
             suspect.probe.cancel();
         }
         unsent.clear();
+        order.connectionEnded();
         pending.clear();
         sent.clear();
         failed.clear();
@@ -223,7 +294,10 @@ final class RetryWindow {
             return oldest.probe.needsNoBackoff() ? 0 : -1;
         }
         boolean alone = known && oneAtATime && sent.size() == 1;
-        blame(cause, alone && (failure == Failure.FINAL || oldest.probe.blamesSize()));
+        // A broker that is only full discards QoS 0, so that needs no witness.
+        Publish packet = pending.get(oldest());
+        boolean qos0 = packet != null && RetainedMarker.VALUE.isOn(packet);
+        blame(cause, alone && (failure == Failure.FINAL || qos0 || oldest.probe.blamesSize()));
         if (witnessDue || oldest.isPoison()) {
             return 0; // a witness follows at once, before a full broker can make room
         }
@@ -260,6 +334,7 @@ final class RetryWindow {
                 if (poison != null && suspect.probe.blamesSize()) {
                     tooLargeBytes = poison.message().bytes();
                 }
+                output.foundPoison();
                 deadLetter(oldest(), suspect.reason());
             } else if (suspect == null && failed.isEmpty() && !pending.containsValue(null)) {
                 oneAtATime = false;
@@ -268,8 +343,11 @@ final class RetryWindow {
             } else {
                 Publish next =
                         witnessDue && pending.size() > 1
-                                ? witnesses.choose(copies())
+                                ? acknowledged(witnesses.choose(copies()))
                                 : pending.get(oldest());
+                if (next != null && !maySend(next)) {
+                    return;
+                }
                 witnessDue = false;
                 if (next == null) {
                     refetch();
@@ -280,6 +358,18 @@ final class RetryWindow {
                 }
             }
         }
+    }
+
+    /** At QoS 0, a witness would prove nothing. */
+    private static @Nullable Publish acknowledged(@Nullable Publish packet) {
+        return packet == null
+                ? null
+                : new Publish(
+                        packet.message(),
+                        packet.qos(),
+                        packet.retain(),
+                        packet.dup(),
+                        packet.packetId());
     }
 
     private void probe(CloseProbe probe, Publish packet) {
@@ -321,7 +411,8 @@ final class RetryWindow {
         sent.add(id);
         if (packet.dup() && packet.message().bytes() >= tooLargeBytes) { // not a later replay
             deadLetter(id, "it is at least as large as one that made the broker disconnect");
-        } else if (!output.send(packet, failed.contains(id))) {
+        } else if (!output.send(order.sending(packet), failed.contains(id))) {
+            order.landed(id);
             remove(id);
         }
     }
@@ -347,6 +438,7 @@ final class RetryWindow {
         sent.remove(id);
         failed.remove(id);
         witnesses.forget(id);
+        order.forget(id);
         if (isSuspect(id)) {
             acquit();
         }

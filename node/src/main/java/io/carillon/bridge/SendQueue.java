@@ -3,6 +3,7 @@ package io.carillon.bridge;
 import io.carillon.mqtt.packet.Publish;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.function.Consumer;
 
 /**
  * Messages that wait for room on the link. They wait here, not unread in the sending broker's
@@ -23,6 +24,10 @@ final class SendQueue {
     void add(Publish packet) {
         packets.add(packet);
         count(packet, 1);
+    }
+
+    Publish first() {
+        return packets.element();
     }
 
     Publish remove() {
@@ -48,12 +53,10 @@ final class SendQueue {
         return acknowledgedBytes >= BYTES_MAX || qos0Bytes >= QOS0_BYTES_MAX;
     }
 
-    boolean hasRetainedQos0() {
-        return packets.stream().anyMatch(each -> each.retain() && !each.qos().acknowledged());
-    }
-
-    void keepQos0() {
+    /** Removes all others, and shows each retained QoS 0 message that is left. */
+    void keepQos0(Consumer<Publish> retained) {
         packets.removeIf(each -> each.qos().acknowledged());
+        packets.stream().filter(Publish::retain).forEach(retained);
         acknowledgedBytes = 0;
     }
 

@@ -12,11 +12,16 @@ final class Suspect {
     /** The witness may have taken the last free space. */
     private static final int FAILURES_AFTER_WITNESS = 2;
 
+    /** Their pauses add up to several seconds, in which a rate limit would admit the message. */
+    private static final int THROTTLED_AFTER_WITNESS = 5;
+
     /** On a bad link, the close that a witness meets may be the network's. */
     private static final int WITNESS_CLOSES = 5;
 
     final int packetId;
     final CloseProbe probe;
+    private final boolean inSeries;
+    private int failuresAfterWitness = FAILURES_AFTER_WITNESS;
     private int closes;
     private int witnessCloses;
     private int failures;
@@ -26,6 +31,7 @@ final class Suspect {
 
     Suspect(int packetId, boolean inSeries) {
         this.packetId = packetId;
+        this.inSeries = inSeries;
         probe = new CloseProbe(inSeries);
         closes = inSeries ? 1 : 0;
     }
@@ -34,6 +40,10 @@ final class Suspect {
         failures++;
         cause = why;
         certain = isFinal;
+    }
+
+    void throttled() {
+        failuresAfterWitness = inSeries ? FAILURES_AFTER_WITNESS : THROTTLED_AFTER_WITNESS;
     }
 
     /** The connection was closed without a reason. Returns true if that counts as a failure. */
@@ -71,7 +81,7 @@ final class Suspect {
     }
 
     boolean isPoison() {
-        return certain || (witnessedAt > 0 && failures >= witnessedAt + FAILURES_AFTER_WITNESS);
+        return certain || (witnessedAt > 0 && failures >= witnessedAt + failuresAfterWitness);
     }
 
     String reason() {

@@ -23,6 +23,20 @@ final class TopicMap {
      * @param put what is put in its place
      */
     record Rule(String filter, String cut, String put) {
+        /** The new name of a topic that it matches. */
+        Optional<Topic> apply(String name) {
+            try {
+                return rename(name);
+            } catch (InvalidTopic _) {
+                return Optional.empty(); // too long, or nothing is left of it
+            }
+        }
+
+        /** The rule for the way back. */
+        Rule reversed() {
+            return new Rule(put + filter.substring(cut.length()), put, cut);
+        }
+
         private Optional<Topic> rename(String name) {
             if (name.startsWith(cut)) {
                 return Optional.of(Topic.of(put + name.substring(cut.length())));
@@ -71,11 +85,7 @@ final class TopicMap {
     private Optional<Topic> find(String name) {
         for (Rule rule : rules) {
             if (TopicSets.matches(rule.filter(), name)) {
-                try {
-                    return rule.rename(name).filter(this::isPossible);
-                } catch (InvalidTopic _) {
-                    return Optional.empty(); // too long, or nothing is left of it
-                }
+                return rule.apply(name).filter(this::isPossible);
             }
         }
         return Optional.empty();

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The topics of one direction of a bridge, as subscriptions and as names. */
@@ -82,12 +83,21 @@ record TopicMappings(List<Passage> all) {
 
     /** Subscribes a client of the sending broker; its own messages don't come back. */
     void subscribe(MqttClient client, RetainHandling retained) {
+        subscribe(client, _ -> retained);
+    }
+
+    void subscribe(MqttClient client, Function<Passage, RetainHandling> retained) {
         if (!all.isEmpty()) {
             client.write(
                     new Subscribe(
                             PACKET_ID,
                             all.stream()
-                                    .map(each -> request(each, client.server(), retained))
+                                    .map(
+                                            each ->
+                                                    request(
+                                                            each,
+                                                            client.server(),
+                                                            retained.apply(each)))
                                     .toList(),
                             0,
                             UserProperties.NONE));

@@ -13,10 +13,14 @@ import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.session.QueueSize;
 import io.carillon.shard.DeadLetterQueues;
+import io.carillon.shard.LeaderAdmin.Backlog;
 import io.carillon.shard.Shards;
+import io.carillon.shard.SinkQueues;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.QueueKind;
+import io.carillon.shard.api.RetainedSource;
 import io.carillon.topic.TopicTrie;
 import io.netty.channel.ChannelHandler;
 import java.nio.charset.StandardCharsets;
@@ -68,8 +72,25 @@ record BridgeHostAdapter(
     }
 
     @Override
-    public CompletableFuture<Boolean> leads(String clientId) {
-        return shards.admin(clientId, _ -> true).handle((led, _) -> led != null);
+    public CompletableFuture<Backlog> backlog(String clientId) {
+        return shards.admin(clientId, leader -> leader.describe(List.of(clientId), _ -> false))
+                .thenApply(
+                        found -> {
+                            QueueSize size = found.isEmpty() ? null : found.getFirst().queue();
+                            return size == null
+                                    ? Backlog.NONE
+                                    : new Backlog(size.messages(), size.bytes());
+                        });
+    }
+
+    @Override
+    public RetainedSource retained() {
+        return shards;
+    }
+
+    @Override
+    public CompletableFuture<Boolean> requeueRetained(String clientId, Topic topic) {
+        return new SinkQueues(shards).requeueRetained(clientId, topic);
     }
 
     @Override

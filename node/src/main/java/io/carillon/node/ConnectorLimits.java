@@ -13,7 +13,9 @@ import io.carillon.shard.api.InternalQueues;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.SinkSession;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Keeps the queue limits of sinks and bridges in step with their definitions. */
 final class ConnectorLimits {
@@ -25,6 +27,7 @@ final class ConnectorLimits {
         this.config = config;
         this.connectors = connectors;
         queues.update(byClientId(), false);
+        queues.updateBridges(bridgedFilters());
     }
 
     InternalQueues queues() {
@@ -39,7 +42,17 @@ final class ConnectorLimits {
 
     private synchronized void update(Shards shards) {
         boolean complete = connectors.store().caughtUp().isDone();
+        queues.updateBridges(bridgedFilters());
         queues.update(byClientId(), complete).forEach(new SinkQueues(shards)::refreshLimits);
+    }
+
+    private Map<String, List<String>> bridgedFilters() {
+        return connectors.bridges().configs().stream()
+                .filter(bridge -> !bridge.cleanStart())
+                .collect(
+                        Collectors.toMap(
+                                bridge -> QueueKind.BRIDGE.clientId(bridge.name()),
+                                BridgeConfig::outgoingFilters));
     }
 
     private Map<String, QueueLimits> byClientId() {

@@ -27,6 +27,7 @@ import io.carillon.shard.outbox.DelayedMessages;
 import io.carillon.shard.outbox.Presence;
 import io.carillon.shard.outbox.ShardOutbox;
 import io.carillon.shard.queue.AccessReview;
+import io.carillon.shard.queue.BridgedRetained;
 import io.carillon.shard.queue.BudgetMonitor;
 import io.carillon.shard.queue.DeduplicationTable;
 import io.carillon.shard.queue.MessageExpiry;
@@ -522,6 +523,10 @@ final class Leadership {
     void receive(ShardMessage message, @Nullable Receipt receipt) {
         deferred().loadSubscribers(message.publication().message().topic());
         intake.receive(message, receipt);
+    }
+
+    BridgedRetained bridged() {
+        return queueing.bridged();
     }
 
     PublishIntake intake() {

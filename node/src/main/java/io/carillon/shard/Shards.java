@@ -5,6 +5,7 @@ import io.carillon.cluster.replication.ReplicatedLog;
 import io.carillon.loop.Loop;
 import io.carillon.loop.TimeOfDay;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.ShardHash;
 import io.carillon.record.ShardRecord;
@@ -206,6 +207,11 @@ public final class Shards implements SessionOwner, RetainedSource {
     @Override
     public boolean recordsPublishers() {
         return settings.recordsPublishers();
+    }
+
+    /** Whether that shard has the queue of a bridge that forwards the topic. */
+    public boolean bridges(int shard, Topic topic) {
+        return settings.ownQueues().isBridged(topic, clientId -> number(clientId) == shard);
     }
 
     public ShardFeatures features() {

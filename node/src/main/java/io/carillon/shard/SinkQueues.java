@@ -3,6 +3,7 @@ package io.carillon.shard;
 import io.carillon.loop.AnyThread;
 import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Queued;
 import io.carillon.shard.api.DeadLetterSession;
 import io.carillon.shard.api.PartitionLayout;
@@ -106,6 +107,12 @@ public final class SinkQueues {
     public CompletableFuture<Boolean> delete(String clientId, BooleanSupplier stillWanted) {
         List<String> ids = List.of(DeadLetterSession.clientId(clientId, shards::number), clientId);
         return tell(shards.number(clientId), (here, done) -> here.delete(ids, stillWanted, done));
+    }
+
+    /** See {@link io.carillon.shard.queue.BridgedRetained#requeue}. */
+    public CompletableFuture<Boolean> requeueRetained(String bridgeId, Topic topic) {
+        return shards.shard(shards.number(bridgeId))
+                .call((leader, done) -> leader.bridged().requeue(bridgeId, topic, done));
     }
 
     /** Applies changed limits to the queue of a sink or bridge, if this node leads it. */

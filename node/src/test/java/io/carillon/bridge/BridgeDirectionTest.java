@@ -2,6 +2,7 @@ package io.carillon.bridge;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.mqtt.codec.MalformedPacket;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MqttVersion;
@@ -14,6 +15,7 @@ import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +30,7 @@ final class BridgeDirectionTest {
                     "test",
                     new TopicMap(List.of(new TopicMap.Rule("a/#", "a/", "b/")), 9, 99),
                     LoopMark.of("me"),
+                    BridgeConfig.Rate.UNLIMITED,
                     counts,
                     InstantSource.system());
     private final End from = new End(MqttVersion.V5, 1_000, QoS.EXACTLY_ONCE);
@@ -56,6 +59,11 @@ final class BridgeDirectionTest {
         public boolean deadLetter(
                 Publish packet, String reason, Runnable stored, @Nullable Runnable full) {
             return storing.add(stored);
+        }
+
+        @Override
+        public void requeueRetained(Topic topic, Runnable then) {
+            storing.add(then);
         }
 
         @Override
@@ -174,6 +182,56 @@ final class BridgeDirectionTest {
         answerAll(ReasonCode.SUCCESS);
         assertEquals(List.of(new Puback(1), new Puback(2), new Puback(3)), from.sent());
         assertEquals(List.of(), storing);
+    }
+
+    private static Publish value(String topic, QoS qos, int packetId, int value) {
+        return new Publish(
+                Message.of(Topic.of(topic), new byte[] {(byte) value}), qos, true, false, packetId);
+    }
+
+    /** Mosquitto stores a QoS 2 message only at PUBREL. */
+    @Test
+    void aRetainedMessageWaitsForItsPredecessorOfAHigherQos() throws MalformedPacket {
+        direction.publish(value("a/x", QoS.EXACTLY_ONCE, 1, 1));
+        direction.publish(value("a/x", QoS.AT_LEAST_ONCE, 2, 2));
+        direction.answer(new Pubrec(1));
+        direction.release(new Pubrel(1));
+        direction.drain();
+        assertEquals(
+                List.<Packet>of(value("b/x", QoS.EXACTLY_ONCE, 1, 1), new Pubrel(1)), to.sent());
+        direction.answer(new Pubcomp(1));
+        direction.drain();
+        assertEquals(List.of(value("b/x", QoS.AT_LEAST_ONCE, 2, 2)), to.sent());
+    }
+
+    @Test
+    void aThrottledValueDoesNotReplaceTheOneThatPassedIt() throws MalformedPacket {
+        direction.publish(value("a/x", QoS.AT_LEAST_ONCE, 1, 1));
+        direction.publish(value("a/x", QoS.AT_LEAST_ONCE, 2, 2));
+        to.sent();
+        direction.answer(new Puback(1, ReasonCode.QUOTA_EXCEEDED));
+        direction.answer(new Puback(2));
+        assertEquals(List.of(), from.sent());
+
+        timers.removeFirst().run();
+        Publish retry = (Publish) to.sent().getFirst();
+        assertEquals(List.of(1, false), List.of(retry.packetId(), retry.retain()));
+        to.pass(Duration.ofSeconds(1));
+        direction.answer(new Puback(1));
+        assertEquals(List.of(value("b/x", QoS.AT_LEAST_ONCE, 2, 2)), to.sent());
+        direction.answer(new Puback(2));
+        assertEquals(List.of(new Puback(1), new Puback(2)), from.sent());
+        assertEquals(List.of(), storing);
+    }
+
+    @Test
+    void onlyACarillonGetsAnErrorInPuback() throws MalformedPacket {
+        direction.end();
+        direction.begin(new Ends(from.client, to.client, true, storing, timers), false);
+        direction.publish(publish("a/x", QoS.AT_LEAST_ONCE, 1));
+        direction.answer(new Puback(1, ReasonCode.QUOTA_EXCEEDED));
+        assertEquals(List.of(new Puback(1)), from.sent());
+        assertEquals(1, counts.refused().sum());
     }
 
     private void answerAll(ReasonCode reason) throws MalformedPacket {

@@ -1,5 +1,6 @@
 package io.carillon.bridge;
 
+import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.mqtt.codec.MalformedPacket;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
@@ -9,6 +10,7 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -27,10 +29,16 @@ public final class InboundRelay {
                         "inbound",
                         new TopicMap(List.of(new TopicMap.Rule("#", "", "")), 99, 999),
                         LoopMark.of("inbound"),
+                        BridgeConfig.Rate.UNLIMITED,
                         new DirectionCounts(),
                         clock);
         direction.begin(
                 new BridgeDirection.Ends() {
+                    @Override
+                    public void requeueRetained(Topic topic, Runnable then) {
+                        throw new AssertionError("only the local queue asks for that");
+                    }
+
                     @Override
                     public MqttClient from() {
                         return remote.client;

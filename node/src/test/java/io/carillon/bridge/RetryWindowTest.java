@@ -81,6 +81,14 @@ final class RetryWindowTest {
         }
 
         @Override
+        public boolean isDue() {
+            return true;
+        }
+
+        @Override
+        public void foundPoison() {}
+
+        @Override
         public CloseProbe.Wire wire() {
             throw new AssertionError("these brokers give a reason, so nothing needs a probe");
         }

@@ -265,6 +265,38 @@ final class SensorsTest extends AmongSensors {
     }
 
     @Test
+    void itsWillOutlivesItsConnectionUntilACleanSession() throws Exception {
+        Broker broker = start();
+        Mqtt5BlockingClient panel = panel(broker);
+        try (var received = panel.publishes(MqttGlobalPublishFilter.ALL)) {
+            panel.subscribeWith().topicFilter("will/#").qos(MqttQos.EXACTLY_ONCE).send();
+            String givesWill =
+                    """
+                    > 0A 04 08 01 00 3C 'devN'        # CONNECT with a will, session kept
+                    < 02 06
+                    > 09 07 20 'will/N'
+                    < 02 08
+                    > 06 09 'gone'
+                    < 03 05 00
+                    > 02 18
+                    < 02 18
+                    """;
+            String fallsSilent =
+                    """
+                    > 0A 04 %s 01 00 01 'devN'        # CONNECT without a will, 1 s
+                    < 03 05 00
+                    < 02 18
+                    """;
+            sensor(broker).play((givesWill + fallsSilent.formatted("04")).replace("N'", "1'"));
+            sensor(broker).play(fallsSilent.formatted("00").replace("N'", "1'"));
+            sensor(broker).play((givesWill + fallsSilent.formatted("00")).replace("N'", "2'"));
+            assertEquals(
+                    "will/2 1 gone",
+                    text(received.receive(WAIT_SECONDS, TimeUnit.SECONDS).orElseThrow()));
+        }
+    }
+
+    @Test
     void aWillThatWasDeletedOrLeftBehindStaysAway() throws Exception {
         Broker broker = start();
         Mqtt5BlockingClient panel = panel(broker);

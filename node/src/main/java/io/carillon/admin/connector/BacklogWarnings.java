@@ -3,13 +3,11 @@ package io.carillon.admin.connector;
 import io.carillon.api.acl.FilterSets;
 import io.carillon.api.between.ConnectorQueues;
 import io.carillon.config.bridge.BridgeConfig;
-import io.carillon.config.bridge.BridgeTopic;
 import io.carillon.config.sink.SinkConfig;
 import io.carillon.connector.Definition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Finds the changes of a definition that cost queued messages. */
 final class BacklogWarnings {
@@ -63,15 +61,12 @@ final class BacklogWarnings {
                         && next.queueMessagesMax() < messages)) {
             return Optional.of("it lowers the queue's limit");
         }
-        return outgoing(old)
-                .filter(filter -> outgoing(next).noneMatch(wide -> FilterSets.covers(wide, filter)))
+        return old.outgoingFilters().stream()
+                .filter(
+                        filter ->
+                                next.outgoingFilters().stream()
+                                        .noneMatch(wide -> FilterSets.covers(wide, filter)))
                 .findFirst()
                 .map(filter -> "its topics no longer cover " + filter);
-    }
-
-    private static Stream<String> outgoing(BridgeConfig bridge) {
-        return bridge.topics().stream()
-                .filter(BridgeTopic::isOut)
-                .map(topic -> topic.localPrefix() + topic.pattern());
     }
 }

@@ -11,6 +11,8 @@ import java.util.List;
  * @param queueMessagesMax what waits on disk for the other broker
  * @param queueBytesMax the same in bytes
  * @param retryMillisMax the longest time until it tries to connect again
+ * @param rate the limit on outgoing messages
+ * @param fetchRetained whether each connection compares the incoming retained messages
  * @param stateTopic where clients of this broker find whether the bridge is up
  */
 public record BridgeConfig(
@@ -22,13 +24,28 @@ public record BridgeConfig(
         int queueMessagesMax,
         long queueBytesMax,
         long retryMillisMax,
+        Rate rate,
+        boolean fetchRetained,
         String stateTopic,
         Given given) {
     /** Which limits the operator has set. The bridge adapts the others. */
     public record Given(boolean inflightMax, boolean queueLimit, boolean retryMax) {}
 
+    /** Per second; 0 is unlimited. */
+    public record Rate(long messages, long bytes) {
+        public static final Rate UNLIMITED = new Rate(0, 0);
+    }
+
     /** The most that {@code inflightMax} can be. */
     public static final int INFLIGHT_MAX = 1_000;
+
+    /** The local filters whose messages it forwards. */
+    public List<String> outgoingFilters() {
+        return topics.stream()
+                .filter(BridgeTopic::isOut)
+                .map(topic -> topic.localPrefix() + topic.pattern())
+                .toList();
+    }
 
     /** The same bridge with PREFIX-NAME as its remote client ID, unless one is configured. */
     public BridgeConfig withClientIdPrefix(String prefix) {
@@ -42,6 +59,8 @@ public record BridgeConfig(
                         queueMessagesMax,
                         queueBytesMax,
                         retryMillisMax,
+                        rate,
+                        fetchRetained,
                         stateTopic,
                         given)
                 : this;

@@ -32,7 +32,7 @@ public final class BridgeKeys {
                     "bridges.*.remotes",
                     Types.list(Types.REACHABLE),
                     "broker-1.example.org:1883, broker-2.example.org:1883",
-                    "HOST:PORT of the remote broker; multiple addresses are tried in turn");
+                    "HOST:PORT of the remote broker; multiple entries, and all addresses of a name, are tried in turn");
 
     static final Key<List<BridgeTopic>> TOPICS =
             KEYS.optional(
@@ -126,6 +126,27 @@ public final class BridgeKeys {
                             "1m",
                             "Maximum reconnect backoff, starting at one second. auto is 1m, but retries an unreachable broker every second"));
 
+    static final Key<Long> RATE_MESSAGES =
+            KEYS.of(
+                    "bridges.*.publishRate.messages",
+                    Units.orWord("off", 0, Units.count(1, 10_000_000)),
+                    "off",
+                    "Maximum messages per second to the remote broker. Without it, the bridge slows down once it is throttled");
+
+    static final Key<Long> RATE_BYTES =
+            KEYS.of(
+                    "bridges.*.publishRate.bytes",
+                    Units.orWord("off", 0, Units.bytes("100B", "1TiB")),
+                    "off",
+                    "Maximum bytes of topics, payloads and properties per second to the remote broker");
+
+    static final Key<Boolean> FETCH_RETAINED =
+            KEYS.of(
+                    "bridges.*.fetchRetained",
+                    Types.BOOLEAN,
+                    "true",
+                    "Download the retained messages of incoming topics after each reconnect, to find changes that the remote broker did not queue");
+
     static final Key<String> STATE_TOPIC =
             KEYS.optional(
                     "bridges.*.stateTopic",
@@ -142,6 +163,16 @@ public final class BridgeKeys {
 
     private static final RemoteTlsKeys TLS =
             new RemoteTlsKeys("bridges", "bridge", "the remote broker");
+
+    static final Key<String> ALPN =
+            TLS.group()
+                    .optional(
+                            "bridges.*.tls.alpn",
+                            Types.text(
+                                    Pattern.compile("\\p{Graph}{1,255}"),
+                                    "a protocol name of 1 to 255 ASCII characters"),
+                            "x-amzn-mqtt-ca",
+                            "Application protocol (ALPN) to request, for services that share port 443 with HTTPS");
 
     public static final Section SECTION =
             Section.of("bridges", "Bridges to other brokers, by name.", KEYS, TLS.group());
@@ -184,6 +215,12 @@ public final class BridgeKeys {
                         .orElse("$SYS/broker/connection/" + name + "/state");
         Optional<String> remoteStateTopic = topic(REMOTE_STATE_TOPIC, name, values, problems);
         Optional<RemoteTlsConfig> tls = TLS.from(values, name, false, problems);
+        Optional<String> alpn = values.find(ALPN, ALPN.path(name));
+        if (alpn.isPresent() && tls.isEmpty()) {
+            problems.add(
+                    values.origin(ALPN.path(name)),
+                    ALPN.path(name) + " needs bridges." + name + ".tls.enabled: true");
+        }
         require(name, REMOTES, remotes, problems);
         require(name, TOPICS, topics, problems);
         if (remotes.isEmpty() || topics.isEmpty()) {
@@ -200,6 +237,7 @@ public final class BridgeKeys {
                         inline,
                         password,
                         tls,
+                        alpn,
                         (int) (get(KEEP_ALIVE, name, values) / 1_000),
                         remoteStateTopic);
         return Optional.of(
@@ -212,6 +250,9 @@ public final class BridgeKeys {
                         get(QUEUE_MESSAGES_MAX, name, values),
                         get(QUEUE_BYTES_MAX, name, values),
                         get(RETRY_MAX, name, values),
+                        new BridgeConfig.Rate(
+                                get(RATE_MESSAGES, name, values), get(RATE_BYTES, name, values)),
+                        get(FETCH_RETAINED, name, values),
                         stateTopic,
                         new BridgeConfig.Given(
                                 values.isGiven(INFLIGHT_MAX.path(name)),

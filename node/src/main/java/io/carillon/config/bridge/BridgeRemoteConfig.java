@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param addresses tried in turn; at least one
  * @param v5 whether it is spoken to by MQTT 5.0, else by 3.1.1
  * @param passwordFile of a password or a token; read at each connection
+ * @param alpn the application protocol that the TLS handshake asks for
  * @param stateTopic where that broker is told whether the bridge is up
  */
 public record BridgeRemoteConfig(
@@ -23,6 +24,7 @@ public record BridgeRemoteConfig(
         Optional<String> password,
         Optional<Path> passwordFile,
         Optional<RemoteTlsConfig> tls,
+        Optional<String> alpn,
         int keepAliveSeconds,
         Optional<String> stateTopic) {
     BridgeRemoteConfig withClientId(String id) {
@@ -35,6 +37,7 @@ public record BridgeRemoteConfig(
                 password,
                 passwordFile,
                 tls,
+                alpn,
                 keepAliveSeconds,
                 stateTopic);
     }

@@ -56,6 +56,7 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
     private final RateLimiter rate;
     private final Map<Peer, SnClient> clients = new HashMap<>();
     private final Map<String, SnClient> byId = new HashMap<>();
+    private final KeptWills keptWills = new KeptWills();
 
     /** Clients that have left lately, and how often they may be told so once more. */
     private final Map<Peer, Integer> leavers = new LinkedHashMap<>();
@@ -207,7 +208,8 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
                         ? new TopicTable(predefined, settings.topicsMax(), counts.displaced())
                         : former.topics();
         topics.forgotten();
-        LastWill will = former == null ? null : former.will();
+        LastWill kept = packet.cleanSession() ? null : keptWills.get(packet.clientId());
+        LastWill will = former == null ? kept : former.will();
         if (present != null) {
             present.replaced(packet);
         }
@@ -349,13 +351,16 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
     /** The broker has let it in: from now on it is the one of its id. */
     void letIn(SnClient client) {
         byId.put(client.clientId(), client);
+        keptWills.set(client.clientId(), null);
     }
 
     void forget(SnClient client) {
         if (clients.remove(client.peer(), client)) {
             counts.clients().decrementAndGet();
         }
-        byId.remove(client.clientId(), client);
+        if (byId.remove(client.clientId(), client)) {
+            keptWills.set(client.clientId(), client.will());
+        }
     }
 
     /** It has said goodbye, and may do so again if it does not hear the answer. */

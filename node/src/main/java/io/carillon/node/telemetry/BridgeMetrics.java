@@ -30,6 +30,11 @@ public final class BridgeMetrics {
                         "1 while the bridge is connected, but retries a rejected message",
                         bridge -> bridge.isRetrying() ? 1 : 0)
                 .with(
+                        GAUGE,
+                        "bridge.stalled.seconds",
+                        "How long all attempts to forward a message have failed, although the bridge could connect",
+                        BridgeState::stalledSeconds)
+                .with(
                         COUNTER,
                         "bridge.failures",
                         "Lost connections and failed connection attempts",

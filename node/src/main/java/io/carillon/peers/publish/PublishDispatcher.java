@@ -320,9 +320,8 @@ public final class PublishDispatcher implements ShardDelivery {
         for (LoopTargets each : match) {
             DeliveryStream stream = matchStream(publication, each, match);
             if (stream != null && (!blocked || isShard(each.deliveryLoop()))) {
-                submit(
-                        new PendingDelivery(publication, stream, MATCHING, shareOf(parts))
-                                .sharing(copies));
+                Receipt share = parts == null ? qos0Share(publication, stream) : parts.share();
+                submit(new PendingDelivery(publication, stream, MATCHING, share).sharing(copies));
             }
         }
         for (int i = 0; i < streams.size(); i++) {
@@ -350,6 +349,13 @@ public final class PublishDispatcher implements ShardDelivery {
         if (parts != null) {
             parts.seal();
         }
+    }
+
+    /** A bridge's queue must get each change of the retained store, also during a failover. */
+    private @Nullable Receipt qos0Share(Publication publication, DeliveryStream stream) {
+        return publication.retain() && shards.bridges(stream.shard(), publication.message().topic())
+                ? _ -> {}
+                : null;
     }
 
     private void sendLocated(Publication publication, NodeId node, @Nullable Receipt share) {

@@ -1,12 +1,16 @@
 package io.carillon.shard.api;
 
 import io.carillon.loop.AnyThread;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.session.QueueLimits;
+import io.carillon.topic.TopicSets;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +29,7 @@ public final class InternalQueues {
     private final Set<String> unchecked = new HashSet<>();
 
     private volatile Map<String, QueueLimits> limits = Map.of();
+    private volatile Map<String, List<String>> bridgedFilters = Map.of();
     private volatile boolean hasSinks;
     private boolean complete;
 
@@ -55,6 +60,23 @@ public final class InternalQueues {
             unchecked.clear();
         }
         return changed;
+    }
+
+    /** Replaces the outgoing filters of the bridges that have a queue, by client ID. */
+    public void updateBridges(Map<String, List<String>> filters) {
+        bridgedFilters = Map.copyOf(filters);
+    }
+
+    /** Whether one of the bridges with these client IDs forwards the topic. */
+    public boolean isBridged(Topic topic, Predicate<String> clientIds) {
+        for (Map.Entry<String, List<String>> bridge : bridgedFilters.entrySet()) {
+            if (clientIds.test(bridge.getKey())
+                    && bridge.getValue().stream()
+                            .anyMatch(filter -> TopicSets.matches(filter, topic.name()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     QueueLimits limits(String clientId, QueueLimits ofClients) {

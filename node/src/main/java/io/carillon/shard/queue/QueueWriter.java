@@ -56,6 +56,10 @@ public final class QueueWriter {
         evicted.loadedFanOut().writeWith(placement::placeBroadcast);
     }
 
+    public BridgedRetained bridged() {
+        return placement.bridged();
+    }
+
     /** Queues the publication for those targets and tells the receipt once that is durable. */
     public void enqueue(Publication publication, Targets targets, @Nullable Receipt receipt) {
         enqueue(publication, targets, UnaryOperator.identity(), receipt);

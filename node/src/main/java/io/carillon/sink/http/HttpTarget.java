@@ -101,7 +101,7 @@ public final class HttpTarget implements SinkTarget {
         ResponseReader.Response response = send(messages);
         while (requests.isInflux()
                 && response.status() >= 400
-                && influx.avoidConflict(response.body())) {
+                && influx.avoidConflict(messages, response.body())) {
             response = send(messages);
         }
         int status = response.status();

@@ -48,6 +48,11 @@ record LineProtocol(InfluxConfig config, SinkMessage message, Set<TypedField> ta
     /** A field as the database knows it. */
     record TypedField(String measurement, String name, FieldType type) {}
 
+    /** The field that the point writes under that name, with the type that it has here. */
+    TypedField field(String storedName, FieldType type) throws RecordRefused {
+        return new TypedField(text(config.measurement()), storedName, type);
+    }
+
     /** Whether the point has that field. */
     boolean has(TypedField field) throws RecordRefused {
         JsonPrimitive value = fields().get(field.name());

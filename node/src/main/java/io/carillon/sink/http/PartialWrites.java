@@ -18,13 +18,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads InfluxDB's reports of dropped points, which give a count and the first cause. One thread.
+ * Reads InfluxDB's reports of dropped points. Versions 1 and 2 give a count and the first cause,
+ * and version 3 gives lines. One thread.
  */
 final class PartialWrites {
     private static final Pattern CONFLICT =
             Pattern.compile(
                     "input field \"(.{1,1024}?)\" on measurement \"(.{1,1024}?)\" is type (float|integer|boolean|string), already exists as type (\\w+)");
-    private static final Pattern DROPPED = Pattern.compile(" dropped=(\\d{1,9})$");
+    private static final Pattern DROPPED =
+            Pattern.compile(" dropped=(\\d{1,9})( for database: .{1,1024})?$");
+    private static final Pattern BEYOND_RETENTION =
+            Pattern.compile("(^|: )partial write: points beyond retention policy$");
     private static final int TAKEN_MAX = 10_000;
 
     /** Types and reports are per shard, and no shard is shorter than this. */
@@ -45,13 +49,19 @@ final class PartialWrites {
      * Returns true if a conflicting field now has another name, so that the batch is worth sending
      * again. Configured names and types stay.
      */
-    boolean avoidConflict(String response) {
-        Matcher conflict = CONFLICT.matcher(error(response));
-        if (!conflict.find()) {
-            return false;
+    boolean avoidConflict(List<SinkMessage> batch, String response) throws RecordRefused {
+        boolean renamed = false;
+        for (RejectedLines.Line line : RejectedLines.of(response).lines()) {
+            TypedField field = line.conflict(batch, this::point);
+            renamed |= field != null && rename(field, line.existingType());
         }
-        TypedField field = fieldOf(conflict);
-        boolean needsTypes = field.type() == FieldType.FLOAT && conflict.group(4).equals("integer");
+        Matcher conflict = CONFLICT.matcher(error(response));
+        return renamed || (conflict.find() && rename(fieldOf(conflict), conflict.group(4)));
+    }
+
+    private boolean rename(TypedField field, String existingType) {
+        boolean needsTypes =
+                field.type() == FieldType.FLOAT && existingType.matches("u?integer|unsigned");
         return config.fields().isEmpty()
                 && !config.types().containsKey(field.name())
                 && !needsTypes
@@ -62,6 +72,10 @@ final class PartialWrites {
     /** The messages that the response accounts for. */
     Screening dropped(List<SinkMessage> batch, String response, String reason)
             throws RecordRefused {
+        RejectedLines rejected = RejectedLines.of(response);
+        if (!rejected.lines().isEmpty()) {
+            return listed(batch, rejected, reason);
+        }
         String error = error(response);
         Matcher count = DROPPED.matcher(error);
         int dropped = count.find() ? Integer.parseInt(count.group(1)) : 0;
@@ -77,8 +91,7 @@ final class PartialWrites {
                 return Screening.NONE;
             }
             complete = culprits.size() == dropped && isOneShard(batch);
-        } else if (error.endsWith(
-                "partial write: points beyond retention policy" + count.group())) {
+        } else if (BEYOND_RETENTION.matcher(error.substring(0, count.start())).find()) {
             culprits =
                     batch.stream()
                             .sorted(Comparator.comparingLong(each -> each.stamp().millis()))
@@ -90,6 +103,31 @@ final class PartialWrites {
         return new Screening(
                 culprits.stream().map(each -> RecordRefused.likely(reason, each)).toList(),
                 dropped == batch.size() ? Screening.Rest.UNTESTED : rest);
+    }
+
+    /** A column has one type in the whole table, so a conflict concerns all points like it. */
+    private Screening listed(List<SinkMessage> batch, RejectedLines rejected, String reason)
+            throws RecordRefused {
+        Set<SinkMessage> culprits = new HashSet<>();
+        Set<TypedField> conflicts = new HashSet<>();
+        for (RejectedLines.Line line : rejected.lines()) {
+            if (line.number() > batch.size()) {
+                return Screening.NONE;
+            }
+            culprits.add(batch.get(line.number() - 1));
+            TypedField field = line.conflict(batch, this::point);
+            if (field != null && !rejected.isComplete() && conflicts.add(field)) {
+                culprits.addAll(withField(batch, field));
+            }
+        }
+        Screening.Rest rest =
+                rejected.isComplete() ? Screening.Rest.STORED : Screening.Rest.UNTESTED;
+        return new Screening(
+                batch.stream()
+                        .filter(culprits::contains)
+                        .map(each -> RecordRefused.likely(reason, each))
+                        .toList(),
+                culprits.size() == batch.size() ? Screening.Rest.UNTESTED : rest);
     }
 
     private List<SinkMessage> withField(List<SinkMessage> batch, TypedField field)
@@ -112,13 +150,7 @@ final class PartialWrites {
     }
 
     private static TypedField fieldOf(Matcher conflict) {
-        FieldType type =
-                switch (conflict.group(3)) {
-                    case "float" -> FieldType.FLOAT;
-                    case "integer" -> FieldType.INTEGER;
-                    case "boolean" -> FieldType.BOOLEAN;
-                    default -> FieldType.STRING;
-                };
+        FieldType type = RejectedLines.type(conflict.group(3));
         return new TypedField(conflict.group(2), conflict.group(1), type);
     }
 

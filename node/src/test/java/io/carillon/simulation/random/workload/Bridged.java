@@ -34,6 +34,7 @@ public final class Bridged implements Workload {
     private final Client backend;
     private final Client machine;
     private final ConnectorEdits edits;
+    private final BridgedState state;
     private long startedAt;
     private int connectionsAtStart;
 
@@ -53,8 +54,10 @@ public final class Bridged implements Workload {
         run.cluster.bridgeOver(link);
         filter = Workload.drawFilter(run.plan, "bridge");
         int qos = Workload.drawQos(run.plan, "bridge").ordinal();
+        state = new BridgedState(run, clients, remote);
         run.settings.set(
-                "bridges.hq.topics", filter + " out " + qos + "," + COMMANDS + " in " + qos);
+                "bridges.hq.topics",
+                filter + " out " + qos + "," + COMMANDS + " in " + qos + "," + state.topics());
         run.settings.set("bridges.hq.remotes", "127.0.0.1:1883");
         run.settings.set("bridges.hq.clientId", "site");
         run.settings.draw("bridges.hq.protocol", "5", "3.1.1");
@@ -83,6 +86,7 @@ public final class Bridged implements Workload {
         startedAt = run.now();
         edits.vary("maxInflight", List.of("1", "5", "20"));
         connectionsAtStart = link.connections();
+        state.start();
         run.repeat(
                 500,
                 () -> {
@@ -104,15 +108,20 @@ public final class Bridged implements Workload {
 
     @Override
     public Baseline.Queues queues() {
-        return new Baseline.Queues(1, 1);
+        return new Baseline.Queues(1, 3);
+    }
+
+    @Override
+    public void cleanUp() {
+        state.cleanUp();
     }
 
     @Override
     public void check(Findings findings) {
         checkDeliveries(findings, backend, message -> message.matches(filter));
         checkDeliveries(findings, machine, message -> message.matches(COMMANDS));
-        if (states().anyMatch(
-                        state -> state.out().refused().sum() + state.in().refused().sum() > 0)) {
+        state.check(findings);
+        if (states().anyMatch(each -> each.out().refused().sum() + each.in().refused().sum() > 0)) {
             findings.report(Check.P1_LOSS, "the bridge gave up on a valid message");
         }
         if (link.connections() > connectionsAtStart) {

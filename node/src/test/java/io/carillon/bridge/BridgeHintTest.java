@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-final class BridgeBitTest {
-    private final BridgeBit bit = new BridgeBit(true);
+final class BridgeHintTest {
+    private final BridgeHint bit = new BridgeHint();
 
     @Test
     void aLostConnectDoesNotClearIt() {
@@ -16,6 +16,17 @@ final class BridgeBitTest {
         assertTrue(bit.accepted());
         bit.unanswered();
         assertTrue(bit.isSet());
+    }
+
+    @Test
+    void aRejectionClearsItOnlyIfThatHelps() {
+        assertTrue(bit.rejected(true));
+        assertFalse(bit.rejected(true));
+        assertTrue(bit.isSet());
+
+        assertTrue(bit.rejected(true));
+        assertTrue(bit.accepted());
+        assertFalse(bit.isSet());
     }
 
     @Test

@@ -1,0 +1,260 @@
+package io.carillon.simulation.bridge;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.carillon.metrics.Metric;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.simulation.random.client.Client;
+import io.carillon.simulation.random.history.Published;
+import io.carillon.simulation.world.SimNode;
+import io.carillon.simulation.world.SimRetained;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Retained messages on both sides of a bridge, across outages. */
+final class RetainedStateTest {
+    private final Sites sites = new Sites();
+    private final Client plant = sites.client("plant", sites.edge);
+    private final Client office = sites.client("office", sites.central);
+
+    private void start(String protocol, int qos) {
+        sites.edge.set(
+                "bridges.b.topics",
+                "up/# out %d,down/# in %d,both/# both %d".formatted(qos, qos, qos));
+        sites.link.shape(40, 0);
+        sites.start(protocol);
+        plant.goOnline();
+        office.goOnline();
+    }
+
+    /** A size of 0 deletes. */
+    private Published retain(Client writer, String topic, int qos, int bytes) {
+        sites.await(30, writer::canPublish);
+        Published message = sites.run.newMessage(topic, QoS.of(qos), bytes);
+        message.retain = true;
+        writer.publish(message);
+        sites.world.pass(10);
+        return message;
+    }
+
+    private Set<Published> retainedAt(SimNode node) {
+        return SimRetained.of(node, "#").values().stream()
+                .map(sites.run::identify)
+                .collect(Collectors.toSet());
+    }
+
+    private void assertBothRetain(Collection<Published> expected) {
+        sites.world.pass(20_000);
+        assertEquals(Set.copyOf(expected), retainedAt(sites.edge), "at the edge");
+        assertEquals(Set.copyOf(expected), retainedAt(sites.central), "at the center");
+        assertEquals(0, sites.deadLetters());
+    }
+
+    private void beginOutage() {
+        sites.world.pass(8_000);
+        sites.link.cut(1_000_000);
+        sites.world.pass(1_000);
+    }
+
+    private void restartEdge() {
+        sites.world.pass(1_000);
+        sites.edge.crash();
+        sites.edge.start();
+        sites.await(30, plant::isServed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "5, 0, false",
+        "5, 1, true",
+        "5, 2, false",
+        "3.1.1, 0, true",
+        "3.1.1, 1, false",
+        "3.1.1, 2, true"
+    })
+    void updatesAndDeletionsOfAnOutageArrive(String protocol, int lineQos, boolean restarts) {
+        start(protocol, lineQos);
+        Map<String, Client> writers =
+                new TreeMap<>(
+                        Map.of("up/", plant, "both/p", plant, "down/", office, "both/o", office));
+        List<Published> expected = new ArrayList<>();
+        writers.forEach(
+                (prefix, writer) -> {
+                    expected.add(retain(writer, prefix + "same", 0, 8));
+                    for (int qos = 0; qos < 3; qos++) {
+                        retain(writer, prefix + "changed" + qos, 1, 8);
+                        retain(writer, prefix + "deleted" + qos, 1, 8);
+                    }
+                });
+        beginOutage();
+        writers.forEach(
+                (prefix, writer) -> {
+                    for (int qos = 0; qos < 3; qos++) {
+                        retain(writer, prefix + "changed" + qos, (qos + 1) % 3, 8);
+                        expected.add(retain(writer, prefix + "changed" + qos, qos, 8));
+                        expected.add(retain(writer, prefix + "new" + qos, qos, 8));
+                        retain(writer, prefix + "deleted" + qos, qos, 0);
+                    }
+                });
+        if (restarts) {
+            restartEdge();
+        }
+        sites.link.cut(0);
+        assertBothRetain(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5", "3.1.1"})
+    void eitherSideCanChangeWhatTheOtherHasWritten(String protocol) {
+        start(protocol, 1);
+        for (String name : List.of("changed", "deleted")) {
+            retain(plant, "both/plant/" + name, 0, 8);
+            retain(office, "both/office/" + name, 0, 8);
+        }
+        beginOutage();
+        retain(office, "both/plant/deleted", 0, 0);
+        retain(plant, "both/office/deleted", 0, 0);
+        List<Published> expected =
+                List.of(
+                        retain(office, "both/plant/changed", 0, 8),
+                        retain(plant, "both/office/changed", 0, 8));
+        sites.link.cut(0);
+        assertBothRetain(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, false", "5, true", "3.1.1, false", "3.1.1, true"})
+    void writesThatCrossEndWithOneValue(String protocol, boolean duringOutage) {
+        start(protocol, 1);
+        if (duringOutage) {
+            beginOutage();
+        }
+        for (int qos = 0; qos < 4; qos++) {
+            retain(plant, "both/" + qos, qos % 2, 8);
+            retain(office, "both/" + qos, qos / 2, 8);
+        }
+        if (duringOutage) {
+            sites.link.cut(0);
+        }
+        sites.world.pass(20_000);
+        assertEquals(4, retainedAt(sites.edge).size());
+        assertBothRetain(retainedAt(sites.edge));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyTheLastValueOfWhatChangedGoesOut(boolean restarts) {
+        start("5", 1);
+        List<Published> expected = new ArrayList<>();
+        for (int i = 0; i < 50; i++) {
+            expected.add(retain(plant, "up/" + i, 0, 8));
+        }
+        beginOutage();
+        int before = Sites.received(sites.backend).size();
+        for (int i = 0; i < 300; i++) {
+            expected.set(0, retain(plant, "up/0", 0, 8));
+        }
+        assertEquals(1, sites.edge.metrics().value(Metric.QUEUE_MESSAGES));
+        if (restarts) {
+            restartEdge();
+        }
+        sites.link.cut(0);
+        assertBothRetain(expected);
+        assertEquals(before + 1, Sites.received(sites.backend).size());
+        assertEquals(QoS.AT_MOST_ONCE, sites.backend.session().inbox.all().getLast().qos);
+    }
+
+    @Test
+    void aChangeThatADeadLinkSwallowsIsSentAgain() {
+        sites.edge.set("bridges.b.keepAlive", "5s");
+        start("5", 0);
+        retain(plant, "up/gone", 0, 8);
+        sites.world.pass(1_000);
+        sites.link.blackhole();
+        retain(plant, "up/gone", 0, 0);
+        assertBothRetain(List.of(retain(plant, "up/door", 0, 8)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5", "3.1.1"})
+    void anUnchangedRemoteValueReplacesNoNewerLocalOne(String protocol) {
+        start(protocol, 1);
+        retain(office, "down/cleared", 1, 8);
+        retain(office, "down/replaced", 1, 8);
+        sites.world.pass(1_000);
+        retain(plant, "down/cleared", 1, 0);
+        Published newer = retain(plant, "down/replaced", 1, 8);
+        beginOutage();
+        sites.link.cut(0);
+        sites.world.pass(20_000);
+        assertEquals(Set.of(newer), retainedAt(sites.edge));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5", "3.1.1"})
+    void anExpiredRemoteSessionBringsNoOldValueBack(String protocol) {
+        sites.central.set("mqtt.sessionExpiryMax", "5s");
+        start(protocol, 1);
+        retain(plant, "both/theirs", 1, 8);
+        retain(office, "both/ours", 1, 8);
+        retain(office, "both/deleted", 1, 8);
+        beginOutage();
+        sites.world.pass(10_000);
+        retain(plant, "both/deleted", 0, 0);
+        List<Published> expected =
+                List.of(retain(office, "both/theirs", 1, 8), retain(plant, "both/ours", 0, 8));
+        sites.link.cut(0);
+        assertBothRetain(expected);
+    }
+
+    @Test
+    void valuesThatAFullQueueHasDroppedAreSentAgain() {
+        sites.edge.set("bridges.b.queue.maxMessages", "10");
+        start("5", 1);
+        beginOutage();
+        List<Published> expected = new ArrayList<>();
+        for (int i = 0; i < 30; i++) {
+            expected.add(retain(plant, "up/" + i, i % 2, 8));
+        }
+        sites.world.pass(1_000);
+        sites.link.cut(0);
+        assertBothRetain(expected);
+    }
+
+    @Test
+    void steadyTrafficDoesNotPostponeTheComparison() {
+        start("5", 1);
+        retain(office, "down/gone", 0, 8);
+        beginOutage();
+        retain(office, "down/gone", 0, 0);
+        Published changed = retain(office, "down/changed", 0, 8);
+        sites.publish("down/a", 1, 300, 10);
+        sites.link.cut(0);
+        for (int i = 0; i < 750; i++) {
+            sites.publish(i % 2 == 0 ? "down/a" : "up/a", 1, 1, 10);
+            sites.world.pass(20);
+        }
+        assertEquals(Set.of(changed), retainedAt(sites.edge));
+    }
+
+    @Test
+    void withoutFetchingOnlyQueuedChangesComeIn() {
+        sites.edge.set("bridges.b.fetchRetained", "false");
+        start("5", 1);
+        beginOutage();
+        retain(office, "down/missed", 0, 8);
+        Published queued = retain(office, "down/queued", 1, 8);
+        sites.link.cut(0);
+        sites.world.pass(20_000);
+        assertEquals(Set.of(queued), retainedAt(sites.edge));
+    }
+}
