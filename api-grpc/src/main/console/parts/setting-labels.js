@@ -57,6 +57,7 @@ const GROUPS = [
     labels: {
       clientId: 'Client ID',
       cleanStart: 'Clean start',
+      fetchRetained: 'Fetch retained messages after a reconnect',
       keepAlive: 'Keep-alive interval',
       stateTopic: 'Local state topic',
       remoteStateTopic: 'Remote state topic',
@@ -67,6 +68,7 @@ const GROUPS = [
     labels: {
       'tls.enabled': 'Use TLS',
       'tls.verifyHost': 'Verify the host name',
+      'tls.alpn': 'Application protocol (ALPN)',
       'tls.ca': 'CA certificates',
       'tls.certificate': 'Client certificate',
       'tls.privateKey': 'Private key',
@@ -93,6 +95,8 @@ const GROUPS = [
       parallel: 'Parallel queues',
       partitions: 'Partitions',
       maxInflight: 'Maximum in-flight messages',
+      'publishRate.messages': 'Maximum messages per second',
+      'publishRate.bytes': 'Maximum bytes per second',
       'batch.maxMessages': 'Messages per batch',
       'batch.maxBytes': 'Maximum batch size',
       'batch.maxAge': 'Maximum batch delay',

@@ -777,7 +777,7 @@ streams:
 # Bridges to other brokers, by name.
 bridges:
   #plant:
-    # HOST:PORT of the remote broker; multiple addresses are tried in turn
+    # HOST:PORT of the remote broker; multiple entries, and all addresses of a name, are tried in turn
     #remotes: broker-1.example.org:1883, broker-2.example.org:1883 # example
     # Topics to forward: PATTERN [out|in|both [QOS [LOCAL-PREFIX REMOTE-PREFIX]]], as in Mosquitto
     #topics: sensors/# out 1 "" plant-7/, commands/# in 1 # example
@@ -804,6 +804,13 @@ bridges:
       #maxBytes: auto
     # Maximum reconnect backoff, starting at one second. auto is 1m, but retries an unreachable broker every second
     #maxRetryDelay: auto
+    #publishRate:
+      # Maximum messages per second to the remote broker. Without it, the bridge slows down once it is throttled
+      #messages: off
+      # Maximum bytes of topics, payloads and properties per second to the remote broker
+      #bytes: off
+    # Download the retained messages of incoming topics after each reconnect, to find changes that the remote broker did not queue
+    #fetchRetained: true
     # Local topic for the connection state (1 or 0); defaults to the topic that Mosquitto uses
     #stateTopic: $SYS/broker/connection/plant/state # example
     # Topic on the remote broker for the connection state; not published by default
@@ -821,6 +828,8 @@ bridges:
       #privateKeyPassword: secret # example
       # Verify that the remote broker's certificate matches its configured host name
       #verifyHost: true
+      # Application protocol (ALPN) to request, for services that share port 443 with HTTPS
+      #alpn: x-amzn-mqtt-ca # example
 
 # Sinks that forward messages, by name. Each has one target: postgres, kafka or http.
 sinks:

@@ -41,6 +41,9 @@ final class Link implements MqttClient.User {
     /** Mosquitto's default. Beyond it, Mosquitto stalls or discards QoS 2 messages. */
     private static final int UNANNOUNCED_RECEIVE_MAXIMUM = 20;
 
+    /** Cloud services allow a client one CONNECT per second. */
+    private static final long HINT_RETRY_MILLIS = 1_000;
+
     /** Told how it goes; {@code lost} comes once, unless the link was closed. */
     interface User {
         /**
@@ -207,7 +210,10 @@ final class Link implements MqttClient.User {
                         MALFORMED_PACKET,
                         UNSPECIFIED_ERROR -> {
                     if (history.hint.rejected(reason != ReasonCode.UNSPECIFIED_ERROR)) {
-                        fail(Loss.ERROR, cause + "; trying to connect as an ordinary client", 0);
+                        fail(
+                                Loss.ERROR,
+                                cause + "; trying to connect as an ordinary client",
+                                HINT_RETRY_MILLIS);
                         return;
                     }
                     cause += "; see " + key("protocol");

@@ -20,7 +20,7 @@ final class RetainedComparison {
     static final int TOPICS_MAX = 100_000;
 
     /** What is known of one local topic. */
-    static final class Entry {
+    static final class TopicState {
         /** Digests of the local value, and of any that has gone out since. */
         final Set<Long> values = new HashSet<>(2);
 
@@ -43,7 +43,7 @@ final class RetainedComparison {
         }
     }
 
-    private final Map<Topic, Entry> entries = new LinkedHashMap<>();
+    private final Map<Topic, TopicState> entries = new LinkedHashMap<>();
 
     /** Null if it covers all incoming topics. */
     private final @Nullable Set<Topic> only;
@@ -60,18 +60,18 @@ final class RetainedComparison {
     }
 
     /** Null for a topic that is not compared. */
-    @Nullable Entry entry(Topic topic) {
+    @Nullable TopicState entry(Topic topic) {
         if (only != null && !only.contains(topic)) {
             return null;
         }
         return entries.size() < TOPICS_MAX
-                ? entries.computeIfAbsent(topic, _ -> new Entry())
+                ? entries.computeIfAbsent(topic, _ -> new TopicState())
                 : entries.get(topic);
     }
 
     /** A stored message. What has passed the bridge meanwhile is at least as new. */
     void stored(Message message, boolean isCopy) {
-        Entry entry = entries.containsKey(message.topic()) ? null : entry(message.topic());
+        TopicState entry = entries.containsKey(message.topic()) ? null : entry(message.topic());
         if (entry != null) {
             entry.values.add(digest(message.payload()));
             entry.expiresAtMillis = message.expiresAtMillis();
@@ -86,7 +86,7 @@ final class RetainedComparison {
     /**
      * Counts a message of the remote broker; returns its number for that topic, 0 before SUBACK.
      */
-    int answer(Entry entry) {
+    int answer(TopicState entry) {
         if (subscribed && entry.answers++ == 0) {
             answered++;
         }
@@ -103,7 +103,7 @@ final class RetainedComparison {
     }
 
     /** The local values for which nothing has come. */
-    void forEachUnanswered(BiConsumer<Topic, Entry> action) {
+    void forEachUnanswered(BiConsumer<Topic, TopicState> action) {
         entries.forEach(
                 (topic, entry) -> {
                     if (entry.answers == 0 && entry.hasLocalValue()) {

@@ -2,7 +2,7 @@ package io.carillon.bridge;
 
 import static io.carillon.bridge.RetainedComparison.digest;
 
-import io.carillon.bridge.RetainedComparison.Entry;
+import io.carillon.bridge.RetainedComparison.TopicState;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
@@ -164,7 +164,7 @@ final class RetainedMirror {
                 || (payload.length > 0 && !visible.containsKey(digest(topic.utf8())))) {
             doubt(topic);
         }
-        Entry entry = comparison == null ? null : comparison.entry(topic);
+        TopicState entry = comparison == null ? null : comparison.entry(topic);
         if (entry != null) {
             entry.wentOut = true;
             entry.isChanging |= changed || entry.values.size() == VALUES_MAX;
@@ -184,7 +184,7 @@ final class RetainedMirror {
         boolean twoWay = topics.isTwoWay(topic);
         boolean isOwn = mark.isIn(message.properties());
         long value = digest(message.payload());
-        Entry entry = comparison == null ? null : comparison.entry(topic);
+        TopicState entry = comparison == null ? null : comparison.entry(topic);
         Verdict verdict =
                 entry != null && isAnswer(packet, entry)
                         ? judge(message, topic, entry, value, isOwn)
@@ -205,7 +205,7 @@ final class RetainedMirror {
         return verdict;
     }
 
-    private boolean isAnswer(Publish packet, Entry entry) {
+    private boolean isAnswer(Publish packet, TopicState entry) {
         RetainedComparison running = Objects.requireNonNull(comparison);
         int number = running.answer(entry);
         return number > 0
@@ -215,7 +215,8 @@ final class RetainedMirror {
                 && !(meetsBacklog && packet.qos().acknowledged());
     }
 
-    private Verdict judge(Message remote, Topic topic, Entry local, long value, boolean isOwn) {
+    private Verdict judge(
+            Message remote, Topic topic, TopicState local, long value, boolean isOwn) {
         boolean isRenewed =
                 local.isCopy
                         && remote.expiresAtMillis() - EXPIRY_SLACK_MILLIS > local.expiresAtMillis;
@@ -243,7 +244,7 @@ final class RetainedMirror {
         return Verdict.FORWARD;
     }
 
-    private static void replace(Entry entry, Message message, long value) {
+    private static void replace(TopicState entry, Message message, long value) {
         entry.values.clear();
         if (message.payload().length > 0) {
             entry.values.add(value);

@@ -5,8 +5,11 @@ import org.jspecify.annotations.Nullable;
 
 /** For how long a direction has tried in vain to forward a message. Outlives connections. */
 final class Stall {
+    /** A longer time between two attempts was an outage. */
+    private static final long GAP_MILLIS_MAX = 130_000;
+
     private final AtomicLong reported;
-    private long sinceMillis;
+    private long lastMillis;
     private @Nullable String cause;
 
     Stall(AtomicLong reported) {
@@ -15,11 +18,11 @@ final class Stall {
 
     /** An attempt has failed. */
     void failed(String why, long nowMillis) {
-        if (cause == null) {
-            sinceMillis = nowMillis;
+        if (cause != null) {
+            reported.addAndGet(Math.clamp(nowMillis - lastMillis, 0, GAP_MILLIS_MAX));
         }
+        lastMillis = cause == null ? nowMillis : Math.max(lastMillis, nowMillis);
         cause = why;
-        reported.set(nowMillis - sinceMillis);
     }
 
     /** A message has passed, or none is left. */

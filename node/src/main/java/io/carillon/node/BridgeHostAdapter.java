@@ -34,7 +34,11 @@ import java.util.stream.Collectors;
 /** The broker, as its bridges use it. */
 @AnyThread
 record BridgeHostAdapter(
-        Supplier<ChannelHandler> connections, Shards shards, TopicTrie trie, MessageRouter router)
+        Supplier<ChannelHandler> connections,
+        Shards shards,
+        RetainedSource retained,
+        TopicTrie trie,
+        MessageRouter router)
         implements BridgeHost {
 
     static Bridges bridges(
@@ -45,6 +49,7 @@ record BridgeHostAdapter(
                                 Bridges.access(
                                         core.connectors().bridges(), QueueKind.BRIDGE::clientId)),
                         core.shards(),
+                        core.deployment().retainedOr(core.shards()),
                         core.trie(),
                         core.messages());
         BridgeIdentity identity =
@@ -81,11 +86,6 @@ record BridgeHostAdapter(
                                     ? Backlog.NONE
                                     : new Backlog(size.messages(), size.bytes());
                         });
-    }
-
-    @Override
-    public RetainedSource retained() {
-        return shards;
     }
 
     @Override

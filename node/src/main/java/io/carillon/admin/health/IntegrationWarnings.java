@@ -65,6 +65,13 @@ final class IntegrationWarnings {
                                 "No messages cross the bridge. Outgoing ones are queued until its queue is full.")
                         .about("bridge"),
                 warning(
+                                "CarillonBridgeStalled",
+                                metric("carillon_bridge_stalled_seconds", "bridge").above(30),
+                                "Bridge {subject} can connect, but makes no progress.",
+                                "Check the remote broker's quotas and the bridge's publishRate; carillonctl bridge list shows the cause.")
+                        .effect("Messages wait in its queue, until that is full.")
+                        .about("bridge"),
+                warning(
                                 "CarillonBridgeMissesMessages",
                                 metric("carillon_bridge_refused_total", "bridge")
                                         .increase(ofHours(1))

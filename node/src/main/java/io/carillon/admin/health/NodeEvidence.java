@@ -57,7 +57,7 @@ public record NodeEvidence(
                             problem,
                             Stream.ofNullable(sinks.statuses().get(subject))
                                     .flatMap(SinkStatus::errors));
-            case "CarillonBridgeDown" ->
+            case "CarillonBridgeDown", "CarillonBridgeStalled" ->
                     add(
                             problem,
                             Stream.ofNullable(bridges.states().get(subject))

@@ -136,7 +136,7 @@ public final class BridgeKeys {
     static final Key<Long> RATE_BYTES =
             KEYS.of(
                     "bridges.*.publishRate.bytes",
-                    Units.orWord("off", 0, Units.bytes("100B", "1TiB")),
+                    Units.orWord("off", 0, Units.bytes("100", "1TiB")),
                     "off",
                     "Maximum bytes of topics, payloads and properties per second to the remote broker");
 

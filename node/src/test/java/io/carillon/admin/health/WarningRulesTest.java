@@ -93,6 +93,7 @@ final class WarningRulesTest {
                     SinkHasDeadLetters | sink_dead_letter_queue_messages:sink:s=1
                     BridgeDown | bridge_connected:bridge:b=0 bridge_failures_total:bridge:b=0+1
                     BridgeDown | bridge_retrying:bridge:b=1 bridge_connected:bridge:b=1 bridge_failures_total:bridge:b=0+1
+                    BridgeStalled | bridge_stalled_seconds:bridge:b=31
                     BridgeMissesMessages | bridge_refused_total:bridge:b=0+1
                     WorkQueueFull | work_queue_rejected_total=0+1
                     WorkQueueStalled | work_queue_oldest_age_seconds:queue:q=601 work_queue_acknowledged_total:queue:q=5

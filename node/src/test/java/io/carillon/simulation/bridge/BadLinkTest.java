@@ -285,6 +285,7 @@ final class BadLinkTest {
         sites.link.packetLimit(limit);
         sites.publish("up/a", 1, 1, Math.max(20_000, 7 * limit));
         sites.awaitAt(sites.backend, 120, sites.publish("up/a", 1, 5, 20));
+        sites.world.pass(1_000); // it is counted once it is stored, and the others do not wait
         assertEquals(1, sites.deadLetters());
     }
 

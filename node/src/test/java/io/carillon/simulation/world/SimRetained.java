@@ -16,7 +16,7 @@ public final class SimRetained {
     /** The messages by topic. Passes time; fails unless all shards answer within a minute. */
     public static Map<String, Message> of(SimNode node, String filter) {
         Map<String, Message> found = new TreeMap<>();
-        RetainedSource source = node.core().shards();
+        RetainedSource source = node.core().deployment().retainedOr(node.core().shards());
         World world = node.cluster.world;
         long deadline = world.now() + 60_000;
         RetainedQuery query = source.retained(TopicFilter.of(filter));

@@ -106,6 +106,9 @@ final class BridgeCommand extends ConnectorCommand {
         if (bridge.getPaused()) {
             return Cell.notable("paused");
         }
+        if (bridge.getConnected() && !bridge.getProblem().isEmpty()) {
+            return Cell.bad("connected, retrying");
+        }
         return bridge.getConnected() ? Cell.good("connected") : Cell.bad("not connected");
     }
 }

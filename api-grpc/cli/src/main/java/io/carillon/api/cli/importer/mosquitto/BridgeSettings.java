@@ -134,6 +134,9 @@ final class BridgeSettings {
             TlsFiles files = new TlsFiles(conf, options, plan);
             files.authorities("bridge_cafile", "bridge_capath", "bridges." + name + ".tls.ca");
             files.identity("bridge_certfile", "bridge_keyfile", "bridges." + name + ".tls.");
+            options.last("bridge_alpn")
+                    .filter(protocol -> protocol.matches("\\p{Graph}{1,255}"))
+                    .ifPresent(protocol -> keys.put("tls.alpn", protocol));
             options.flag("bridge_insecure")
                     .ifPresent(insecure -> keys.put("tls.verifyHost", !insecure));
         }

@@ -77,7 +77,7 @@ final class OptionCatalog {
                 Kind.TRANSLATED,
                 "",
                 """
-                address addresses bridge_cafile bridge_capath bridge_certfile bridge_insecure
+                address addresses bridge_alpn bridge_cafile bridge_capath bridge_certfile bridge_insecure
                 bridge_keyfile bridge_protocol_version bridge_tls_use_os_certs cleansession
                 clientid connection keepalive_interval local_clientid password remote_clientid
                 remote_password remote_username topic username
@@ -178,7 +178,7 @@ final class OptionCatalog {
                 Kind.CHANGES_BEHAVIOR,
                 "bridges have no such setting; check the result with carillonctl bridge list",
                 """
-                bridge_alpn bridge_attempt_unsubscribe bridge_bind_address bridge_max_packet_size
+                bridge_attempt_unsubscribe bridge_bind_address bridge_max_packet_size
                 bridge_max_topic_alias bridge_outgoing_retain bridge_receive_maximum
                 bridge_session_expiry_interval local_cleansession try_private
                 """);
