@@ -345,6 +345,7 @@
                 <delete dir="${dist}/monitoring"/>
                 <copy todir="${dist}/monitoring" preservelastmodified="true">
                   <fileset dir="${project.basedir}/../helm/carillon" includes="dashboards/*,rules/*"/>
+                  <fileset dir="${project.basedir}/src/main/monitoring"/>
                 </copy>
                 <chmod dir="${dist}/bin" includes="*" perm="755"/>
                 <copy todir="${dist}/lib" flatten="true" preservelastmodified="true">

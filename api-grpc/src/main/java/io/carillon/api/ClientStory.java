@@ -56,6 +56,7 @@ public final class ClientStory {
             story.summarizeConnected();
         } else {
             story.summarizeOffline();
+            story.mentionDroppedWill();
         }
         return Optional.of(client.toBuilder().setHistory(story.history).build());
     }
@@ -162,6 +163,21 @@ public final class ClientStory {
                     "is offline; its last connection ended: " + last.getCause(),
                     "Unless it reconnects, check the client, its network, and any limit that the cause names.");
         }
+    }
+
+    private void mentionDroppedWill() {
+        history.getEventsList().stream()
+                .filter(each -> each.getKind() == ConnectionEvent.Kind.DISCONNECTED)
+                .limit(1)
+                .map(ConnectionEvent::getDroppedWillTopic)
+                .filter(topic -> !topic.isEmpty())
+                .forEach(
+                        topic ->
+                                history.setSummary(
+                                        history.getSummary()
+                                                + " Its will was dropped, so "
+                                                + topic
+                                                + " keeps its last value."));
     }
 
     private void trouble(String state, String nextStep) {

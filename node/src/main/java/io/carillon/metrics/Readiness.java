@@ -1,6 +1,7 @@
 package io.carillon.metrics;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -15,6 +16,28 @@ public final class Readiness {
     private final ConcurrentSkipListMap<String, String> reasons = new ConcurrentSkipListMap<>();
     private final ConcurrentSkipListMap<String, String> warnings = new ConcurrentSkipListMap<>();
     private volatile Supplier<List<String>> cluster = List::of;
+
+    /** An entry of the cluster's list of problems. */
+    public record Problem(
+            String id,
+            String severity,
+            List<String> nodes,
+            String message,
+            String effect,
+            String fix) {}
+
+    private volatile Supplier<CompletableFuture<List<Problem>>> problems =
+            () -> CompletableFuture.completedFuture(List.of());
+
+    /** Sets the source of {@link #problems}, which must not block or fail. */
+    public void watchProblems(Supplier<CompletableFuture<List<Problem>>> source) {
+        problems = source;
+    }
+
+    /** The cluster's problems. They have no bearing on readiness. */
+    public CompletableFuture<List<Problem>> problems() {
+        return problems.get();
+    }
 
     /** Not ready for that reason, until {@link #ready} is called with the same name. */
     public void notReady(String name, String reason) {

@@ -23,6 +23,7 @@ import io.carillon.admin.explain.Routes;
 import io.carillon.admin.health.DoctorService;
 import io.carillon.admin.health.HealthMonitor;
 import io.carillon.admin.health.NodeChecklist;
+import io.carillon.admin.health.PublicProblems;
 import io.carillon.admin.history.HistoryRecorder;
 import io.carillon.admin.importer.ImportAnswers;
 import io.carillon.admin.inspect.AuditTrail;
@@ -157,6 +158,7 @@ record AdminApi(
                         "traffic history",
                         new HistoryRecorder(new NodeFanOut(control), config.dataDir(), core.time()))
                 .start(handlers, metrics, core.ioLoops().group());
+        core.readiness().watchProblems(new PublicProblems(new NodeFanOut(control))::get);
         ChangeHistory changes =
                 parts.add(
                         "change history",

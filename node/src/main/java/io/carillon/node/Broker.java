@@ -270,6 +270,7 @@ public final class Broker implements AutoCloseable {
                                                     () -> degradations(core),
                                                     connections.admin(),
                                                     stalled,
+                                                    listenCounts.handshakes(),
                                                     sinks,
                                                     bridges,
                                                     core.time()),

@@ -22,7 +22,7 @@ import java.util.List;
  */
 final class ClusterExit {
     private static final String FIRST =
-            ". Retire the other nodes first (carillonctl node retire NAME) and stop them once they hold"
+            ". Decommission the other nodes first (carillonctl node decommission NAME) and stop them once they hold"
                     + " no replicas; if they are permanently lost, run --recover-alone with their names";
 
     private final CarillonConfig config;

@@ -1,13 +1,19 @@
 package io.carillon.dashboards;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.docs.Manual;
+import io.carillon.testing.Commands;
+import io.carillon.testing.InstalledProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Prometheus' own tool reads the alerts, and sees each of them fire when it should. */
 @Tag("programs")
@@ -16,6 +22,25 @@ final class AlertRulesIT {
     @Test
     void areSound() {
         Rules.promtool("check", Project.files(Project.RULES));
+    }
+
+    @Test
+    void theManualsPrometheusConfigurationIsShippedAndLoadsThem(@TempDir Path directory)
+            throws IOException {
+        Path config =
+                Files.copy(
+                        Path.of("src/main/monitoring/prometheus.yml"),
+                        directory.resolve("prometheus.yml"));
+        assertEquals(Manual.example("monitoring.md", "Prometheus"), Files.readString(config));
+        Files.createSymbolicLink(directory.resolve("rules"), Project.RULES);
+
+        String promtool = InstalledProgram.find("promtool", "prometheus").toString();
+        String output =
+                Commands.runIn(
+                        directory, 60, List.of(promtool, "check", "config", "prometheus.yml"));
+
+        assertTrue(
+                output.contains(Project.files(Project.RULES).size() + " rule files found"), output);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.carillon.docs;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.testing.Commands;
@@ -43,7 +44,7 @@ final class SetupGuidesIT {
 
     @Test
     @Tag("cluster")
-    void aSecuredClusterServesThroughHaproxyAndSurvivesAKill() throws IOException {
+    void aSecuredClusterServesThroughHaproxyAndItsLostHostIsReplaced() throws IOException {
         terminal.run(Manual.example("cluster.md", "Create the certificates"));
         List<ManagedProcess> nodes = new ArrayList<>();
         for (int i = 1; i <= 3; i++) {
@@ -76,6 +77,22 @@ final class SetupGuidesIT {
                                                         + " -u pump-7 -P \"$(cat pump-7.secret)\"")));
         String anonymous = terminal.run("! " + subscribe);
         assertTrue(anonymous.contains("not authorised"), anonymous);
+
+        replaceTheFirstHost();
+    }
+
+    private void replaceTheFirstHost() throws IOException {
+        String[] recipe =
+                Manual.example("disaster-recovery.md", "Replacing a host")
+                        .split("systemctl .*\n", 2);
+        terminal.run("sed s/data2/data4/ 2.yaml > /etc/carillon/carillon.yaml\n" + recipe[0]);
+        Files.move(directory.resolve("pki/carillon.yaml"), directory.resolve("4.yaml"));
+        terminal.startNode(4, "--config 4.yaml");
+
+        String output = terminal.run("export CARILLONCTL_ADDRESS=10.0.0.4:9883\n" + recipe[1]);
+
+        assertTrue(output.contains("48 of 48 replicas in sync"), output);
+        assertFalse(output.contains("NoRedundancy") || output.contains("CarillonNodeDown"), output);
     }
 
     @Test

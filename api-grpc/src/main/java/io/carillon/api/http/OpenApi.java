@@ -189,8 +189,18 @@ public final class OpenApi {
             boolean inQuery =
                     route.form() == Form.QUERY
                             || (route.form() == Form.FIELD && !name.equals(route.bodyField()));
-            if (inQuery && !route.field().equals(Optional.of(name))) {
-                all.add(object("name", name, "in", "query", "schema", schemas.of(field)));
+            boolean isListOfObjects =
+                    field.isRepeated()
+                            && !field.isMapField()
+                            && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
+            if ((inQuery && !isListOfObjects && !route.field().equals(Optional.of(name)))
+                    || Requests.isScope(route, name)) {
+                Map<String, Object> parameter =
+                        object("name", name, "in", "query", "schema", schemas.of(field));
+                if (field.isMapField()) {
+                    parameter.putAll(object("style", "deepObject", "explode", true));
+                }
+                all.add(parameter);
             } else if (route.form() == Form.PUBLISH
                     && PublishParameters.HEADERS.containsKey(name)) {
                 all.add(publishParameter(name, schemas.of(field)));

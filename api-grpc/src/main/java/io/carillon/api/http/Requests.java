@@ -1,6 +1,9 @@
 package io.carillon.api.http;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -17,6 +20,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Makes the request of a call from that of HTTP. */
 final class Requests {
@@ -24,6 +29,9 @@ final class Requests {
 
     private static final Set<String> MAY_BE_EMPTY =
             Set.of("pageToken", "page_token", "dryRun", "dry_run", "reason");
+
+    private static final Set<String> SCOPES = Set.of("user", "group");
+    private static final Pattern MAP_ENTRY = Pattern.compile("(\\w+)\\[(.*)]", Pattern.DOTALL);
 
     private Requests() {}
 
@@ -128,9 +136,16 @@ final class Requests {
         }
     }
 
+    /** Whether a field of a route's body may be in the query instead. */
+    static boolean isScope(Route route, String name) {
+        return route.verb().equals(HttpMethod.PUT)
+                && route.call().equals("AclService/PutAcl")
+                && SCOPES.contains(name);
+    }
+
     private static void setScope(Message.Builder request, String name, String value)
             throws Problem {
-        if (!Set.of("user", "group").contains(name) || value.isEmpty()) {
+        if (!SCOPES.contains(name) || value.isEmpty()) {
             throw Problem.invalid(
                     "the query takes only user=NAME or group=NAME; send other fields as JSON in the body");
         }
@@ -213,20 +228,45 @@ final class Requests {
 
     /** Sets a field from a parameter; a duration may be a number of seconds. */
     static void set(Message.Builder request, String name, String value) throws Problem {
-        FieldDescriptor field = field(request, name);
+        Matcher entry = MAP_ENTRY.matcher(name);
+        boolean isEntry = entry.matches();
+        FieldDescriptor field = field(request, isEntry ? entry.group(1) : name);
+        if (field.isMapField() != isEntry) {
+            throw Problem.invalid(
+                    "write the parameter "
+                            + field.getJsonName()
+                            + " as "
+                            + field.getJsonName()
+                            + (isEntry ? "=VALUE" : "[NAME]=VALUE"));
+        }
+        JsonElement parsed = new JsonPrimitive(isEntry ? value : scalar(field, value));
+        if (isEntry) {
+            JsonObject map = new JsonObject();
+            map.add(entry.group(2), parsed);
+            parsed = map;
+        } else if (field.isRepeated()) {
+            JsonArray list = new JsonArray();
+            list.add(parsed);
+            parsed = list;
+        }
         JsonObject json = new JsonObject();
-        json.addProperty(
-                name,
-                switch (field.getJavaType()) {
-                    case BOOLEAN ->
-                            value.isEmpty() || value.equals("1")
-                                    ? "true"
-                                    : value.equals("0") ? "false" : value.toLowerCase(Locale.ROOT);
-                    case ENUM -> value.toUpperCase(Locale.ROOT);
-                    case MESSAGE -> value.matches("\\d+") ? value + "s" : value;
-                    default -> value;
-                });
-        merge(json.toString(), request.clearField(field), "the parameter " + name);
+        json.add(field.getJsonName(), parsed);
+        // Merging appends to a list or map, so that its parameter can be repeated.
+        Message.Builder one = request.getDefaultInstanceForType().newBuilderForType();
+        merge(json.toString(), one, "the parameter " + name);
+        (field.isRepeated() ? request : request.clearField(field)).mergeFrom(one.build());
+    }
+
+    private static String scalar(FieldDescriptor field, String value) {
+        return switch (field.getJavaType()) {
+            case BOOLEAN ->
+                    value.isEmpty() || value.equals("1")
+                            ? "true"
+                            : value.equals("0") ? "false" : value.toLowerCase(Locale.ROOT);
+            case ENUM -> value.toUpperCase(Locale.ROOT);
+            case MESSAGE -> value.matches("\\d+") ? value + "s" : value;
+            default -> value;
+        };
     }
 
     private static void merge(String json, Message.Builder request, String what) throws Problem {

@@ -80,7 +80,12 @@ public final class Causes {
                             Reach.CLUSTER,
                             "IdentityProviderDown LoginsFailing"),
                     rule("IdentityProviderDown", Reach.CLUSTER, "LoginsFailing"),
-                    rule("LoginsRejected", Reach.CLUSTER, "PasswordsGuessed ClientsRejected"),
+                    rule("CertificateUnusable CrlExpired", Reach.NODE, "HandshakesFailing"),
+                    rule("CertificateUnusable CrlExpired", Reach.CLUSTER, "LoginsRejected"),
+                    rule(
+                            "LoginsRejected",
+                            Reach.CLUSTER,
+                            "PasswordsGuessed ClientsRejected HandshakesFailing"),
                     rule("PasswordsGuessed", Reach.CLUSTER, "ClientsRejected"),
                     rule("MessagesRefused", Reach.CLUSTER, "SomeMessagesRefused"),
                     rule("SinkDown", Reach.SUBJECT, "SinkBehind"),

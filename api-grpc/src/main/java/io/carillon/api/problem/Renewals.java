@@ -7,12 +7,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Finds certificates that were renewed on some nodes but not on others. */
 public final class Renewals {
     private static final String ALTERNATIVE_NAMES = "2.5.29.17";
-    private static final long DAY_SECONDS = 86_400;
 
     private Renewals() {}
 
@@ -33,6 +33,12 @@ public final class Renewals {
         for (var entry : new TreeMap<>(node.getCertificatesMap()).entrySet()) {
             String section = entry.getKey();
             PresentedCertificate own = entry.getValue();
+            List<Integer> keys =
+                    all.stream()
+                            .filter(each -> each.containsCertificates(section))
+                            .map(each -> each.getCertificatesOrThrow(section).getKeyHash())
+                            .toList();
+            boolean shared = Set.copyOf(keys).size() < keys.size();
             List<String> renewed =
                     all.stream()
                             .filter(
@@ -40,6 +46,7 @@ public final class Renewals {
                                             succeeds(
                                                     other.getCertificatesOrDefault(section, own),
                                                     own,
+                                                    shared,
                                                     now))
                             .map(other -> other.getNode().getName())
                             .toList();
@@ -61,19 +68,18 @@ public final class Renewals {
      * in their last sixth, by which automatic renewal is overdue.
      */
     private static boolean succeeds(
-            PresentedCertificate other, PresentedCertificate own, Instant now) {
-        long from = own.getValidFromSeconds();
-        long until = own.getValidUntilSeconds();
-        boolean expiresLater = other.getValidUntilSeconds() > until;
-        if (other.getKeyHash() == own.getKeyHash()) {
-            return other.getValidFromSeconds() > from
-                    || (other.getValidFromSeconds() == from && expiresLater);
+            PresentedCertificate other, PresentedCertificate own, boolean shared, Instant now) {
+        long issuedLater = other.getValidFromSeconds() - own.getValidFromSeconds();
+        long expiresLater = other.getValidUntilSeconds() - own.getValidUntilSeconds();
+        if (issuedLater < 0 || expiresLater < 0) {
+            return false;
         }
-        long lifetime = until - from;
-        boolean overdue = until - now.getEpochSecond() < lifetime / 6;
-        boolean sameNames = other.getNamesHash() == own.getNamesHash();
-        // Certificates from one setup differ by minutes.
-        return other.getValidUntilSeconds() - until > Math.min(lifetime / 6, DAY_SECONDS)
-                && (sameNames || overdue);
+        if (other.getKeyHash() == own.getKeyHash()
+                || (shared && other.getNamesHash() == own.getNamesHash())) {
+            return issuedLater + expiresLater > 0;
+        }
+        long lastSixth = (own.getValidUntilSeconds() - own.getValidFromSeconds()) / 6;
+        return own.getValidUntilSeconds() - now.getEpochSecond() < lastSixth
+                && expiresLater > lastSixth;
     }
 }

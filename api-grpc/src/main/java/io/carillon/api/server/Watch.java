@@ -68,6 +68,7 @@ record Watch(ClusterView view) {
                         .mapToInt(s -> Math.max(s.getReplicasCount(), cluster.getReplicas()))
                         .sum();
         return progress.setReplicas(wanted)
+                .setMissingNodes(view.missingNodes())
                 .setReplicasInSync((int) replicas.stream().filter(Replica::getInSync).count())
                 .setLagEntries(replicas.stream().mapToLong(Replica::getLagEntries).sum())
                 .build();

@@ -55,6 +55,8 @@ record PastClients(String node, ConnectionAdmin connections, Shards shards, Offl
                             .setAddress(ClientAddress.text(login.address()))
                             .setUser(Objects.requireNonNullElse(each.user(), ""))
                             .setCause(each.cause())
+                            .setDroppedWillTopic(
+                                    login.droppedWill() == null ? "" : login.droppedWill().name())
                             .setTimes(each.times()));
         }
         lastLogin(clientId)

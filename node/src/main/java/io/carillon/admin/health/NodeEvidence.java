@@ -9,6 +9,7 @@ import io.carillon.net.StalledConsumers;
 import io.carillon.net.connection.DenialHistory;
 import io.carillon.net.connection.DenialHistory.Action;
 import io.carillon.net.connection.DisconnectHistory;
+import io.carillon.net.listen.channel.HandshakeFailures;
 import io.carillon.session.DropRecord;
 import io.carillon.sink.SinkStatus;
 import io.carillon.sink.Sinks;
@@ -29,6 +30,7 @@ public record NodeEvidence(
         Supplier<List<String>> degradations,
         ConnectionAdmin connections,
         StalledConsumers stalled,
+        HandshakeFailures handshakes,
         Sinks sinks,
         Bridges bridges,
         InstantSource clock)
@@ -67,6 +69,8 @@ public record NodeEvidence(
                     "CarillonPasswordsGuessed",
                     "CarillonLoginsFailing" ->
                     addDenials(problem, Action.CONNECT, Duration.ofMinutes(10));
+            case "CarillonHandshakesFailing" ->
+                    add(problem, handshakes.within(Duration.ofMinutes(5)).stream());
             case "CarillonPublishesDenied" ->
                     addDenials(problem, Action.PUBLISH, Duration.ofMinutes(15));
             case "CarillonSubscriptionsDenied" ->

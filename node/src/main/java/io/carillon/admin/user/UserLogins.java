@@ -1,9 +1,11 @@
 package io.carillon.admin.user;
 
 import io.carillon.admin.reply.Handlers;
+import io.carillon.api.between.DescribeClients;
 import io.carillon.api.between.FindLogins;
 import io.carillon.api.between.FoundLogins;
 import io.carillon.api.server.NodeFanOut;
+import io.carillon.api.v1.Client;
 import io.carillon.api.v1.RevokeUserResponse;
 import io.carillon.net.ConnectionAdmin;
 import java.util.List;
@@ -15,13 +17,15 @@ import java.util.stream.Stream;
 /** The MQTT connections and console sessions of a user name on all nodes. Blocks. */
 public record UserLogins(NodeFanOut nodes, Predicate<String> isRevoked) {
     private static final int CLIENT_IDS_MAX = 100;
+    private static final int WILLS_MAX = 10;
     private static final int OTHER_NAMES_MAX = 10;
     private static final String SIGN_ON = "sso:";
 
     /** A silent node must not delay a revocation for long. */
     private static final long TIMEOUT_MILLIS = 2_000;
 
-    record Found(FoundLogins logins, Set<String> missingNodes) {}
+    /** The will topics are those of the first clients. */
+    record Found(FoundLogins logins, Set<String> missingNodes, List<String> willTopics) {}
 
     /** Serves this node's share. */
     public static void register(
@@ -63,7 +67,25 @@ public record UserLogins(NodeFanOut nodes, Predicate<String> isRevoked) {
                     .addAllNames(part.getNamesList())
                     .addAllSettings(part.getSettingsList());
         }
-        return new Found(all.build(), responses.refusals().keySet());
+        return new Found(
+                all.build(), responses.refusals().keySet(), willTopics(all.getClientIdsList()));
+    }
+
+    private List<String> willTopics(List<String> clientIds) {
+        if (clientIds.isEmpty()) {
+            return List.of();
+        }
+        var request =
+                DescribeClients.newBuilder()
+                        .addAllClientIds(
+                                clientIds.subList(0, Math.min(clientIds.size(), WILLS_MAX)));
+        return nodes.ask(request.build(), TIMEOUT_MILLIS).answers().values().stream()
+                .flatMap(response -> response.getClientParts().getClientsList().stream())
+                .filter(Client::hasWill)
+                .map(client -> client.getWill().getTopic())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     void report(Found found, RevokeUserResponse.Builder report) {
@@ -76,6 +98,13 @@ public record UserLogins(NodeFanOut nodes, Predicate<String> isRevoked) {
                 .addAllMissingNodes(found.missingNodes());
         if (logins.getConnections() > 0) {
             report.addMatched("MQTT connections");
+        }
+        if (!found.willTopics().isEmpty()) {
+            report.addWarnings(
+                    "the wills of its clients are dropped, so these topics keep their last value, such as online: "
+                            + String.join(", ", found.willTopics())
+                            + (logins.getConnections() > WILLS_MAX ? " and others" : "")
+                            + "; correct a retained one with carillonctl retained set");
         }
         if (logins.getConsoleSessions() > 0) {
             report.addMatched("console sessions");

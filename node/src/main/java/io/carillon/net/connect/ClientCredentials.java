@@ -1,6 +1,7 @@
 package io.carillon.net.connect;
 
 import io.carillon.admission.Principals;
+import io.carillon.auth.Access;
 import io.carillon.auth.AuthResult.Refused;
 import io.carillon.auth.Identity;
 import io.carillon.loop.AnyThread;
@@ -8,6 +9,7 @@ import io.carillon.loop.OnEventLoop;
 import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.Client;
@@ -107,6 +109,18 @@ final class ClientCredentials {
         return broker.access().accounts().isRevoked(client.identity())
                 || willWithdrawn
                 || isWillRevoked();
+    }
+
+    /** The topic of a user's will that {@link #forbidWill} drops; null if there is none. */
+    @Nullable Topic forbiddenWill() {
+        Access access = broker.access();
+        return usersWill != null
+                        && (willWithdrawn
+                                || access.accounts().isRevoked(client.identity())
+                                || (access.hasStoredUsers()
+                                        && !usersWill.isAllowed(access, client.identity())))
+                ? usersWill.topic()
+                : null;
     }
 
     boolean confirmAccess(Packet packet) {

@@ -440,7 +440,8 @@ public final class ConnectedStage implements Stage {
                         Principals.ofAuthor(broker.access(), identity),
                         identity.listener(),
                         identity.address(),
-                        sinceMillis);
+                        sinceMillis,
+                        sentDisconnect ? null : credentials.forbiddenWill());
         return new DisconnectHistory.Ending(client.id(), reason, cause, nowMillis, login);
     }
 

@@ -9,7 +9,7 @@ final class GiveCommand {
 
     static String of(String clientId, String userName) {
         boolean isLikeOption = clientId.startsWith("-") || userName.startsWith("-");
-        return "carillonctl session give "
+        return "carillonctl session transfer "
                 + (isLikeOption ? "-- " : "")
                 + ShellWord.of(clientId)
                 + " "

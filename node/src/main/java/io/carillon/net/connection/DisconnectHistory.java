@@ -2,6 +2,7 @@ package io.carillon.net.connection;
 
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Principal;
 import java.net.SocketAddress;
 import java.util.ArrayList;
@@ -71,9 +72,17 @@ public final class DisconnectHistory {
         }
     }
 
-    /** Who connected, where and when. */
+    /**
+     * Who connected, where and when.
+     *
+     * @param droppedWill the topic of a will that it may no longer publish
+     */
     public record Login(
-            Principal principal, String listener, SocketAddress address, long atMillis) {}
+            Principal principal,
+            String listener,
+            SocketAddress address,
+            long atMillis,
+            @Nullable Topic droppedWill) {}
 
     // Separate, so that unauthenticated clients cannot displace accepted ones.
     private final LinkedHashMap<String, List<Ending>> accepted = new LinkedHashMap<>();

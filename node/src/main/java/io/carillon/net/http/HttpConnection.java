@@ -77,7 +77,13 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         }
         switch (path(request)) {
             case "/metrics" -> metrics(context, keepAlive);
-            case "/health/cluster" -> send(context, health.cluster(), keepAlive);
+            case "/health/cluster" -> {
+                var _ =
+                        health.cluster()
+                                .thenAcceptAsync(
+                                        answer -> send(context, answer, keepAlive),
+                                        context.executor());
+            }
             case "/health/live" -> send(context, health.live(), keepAlive);
             case "/health/ready" -> send(context, health.ready(), keepAlive);
             default -> {

@@ -131,7 +131,7 @@ final class ChannelSetup extends ChannelInitializer<Channel> {
         } else if (tls != null) {
             pipeline.addLast(new HandshakeGate(handshakes.apply(channel.eventLoop())));
             pipeline.addLast(new ClientHelloHandler(tls));
-            pipeline.addLast(new TlsOutcome(tls, counts.tlsFailures()));
+            pipeline.addLast(new TlsOutcome(tls, counts));
         }
         if (listener.type().isWebSocket()) {
             pipeline.addLast(

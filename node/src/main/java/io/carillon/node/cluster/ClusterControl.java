@@ -173,7 +173,7 @@ final class ClusterControl implements ClusterAdmin {
             throw refused(
                     "node "
                             + name
-                            + " is still running; stop it first, or retire it to move its replicas");
+                            + " is still running; stop it first, or decommission it to move its replicas");
         }
         write(() -> requests.addGone(Set.of(node)));
     }

@@ -1,6 +1,7 @@
 package io.carillon.admin.health;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.e2e.client.ClientKind;
@@ -61,6 +62,17 @@ final class ClusterDoctorIT {
         await().untilAsserted(() -> ctl.expect(onAllNodes, "doctor", "--fail-on=never"));
         nodes.get(1).kill();
         await().untilAsserted(() -> ctl.expect("CarillonNodeDown", "cluster", "status"));
+        ctl.expect("is removed", "node", "remove", "--yes", nodes.get(1).name());
+        ctl.expect("redundancy is missing", Carillonctl.LONG_TIMEOUT, "cluster", "sync");
+        await().untilAsserted(
+                        () ->
+                                ctl.expect(
+                                        "(?s)NoRedundancy.*RECENT PROBLEM.*does not respond",
+                                        "status"));
+        first.await(
+                "the health route",
+                () -> first.http().get("/health/cluster", 5_000).body().contains("NoRedundancy"));
+        assertEquals(200, first.readiness());
         nodes.get(2).kill();
         first.await(
                 "the warning", () -> ctl.run("cluster", "status").contains("CarillonNoMajority"));

@@ -22,6 +22,7 @@ final class GiveCommandTest {
                     ü           | ~          | 'ü' '~'
                     """)
     void isSafeToCopy(String clientId, String userName, String arguments) {
-        assertEquals("carillonctl session give " + arguments, GiveCommand.of(clientId, userName));
+        assertEquals(
+                "carillonctl session transfer " + arguments, GiveCommand.of(clientId, userName));
     }
 }

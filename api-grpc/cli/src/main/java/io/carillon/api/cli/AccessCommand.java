@@ -73,6 +73,8 @@ final class AccessCommand {
                 ctl,
                 stub().updateAccessSettings(request.build()),
                 "The access settings are changed.");
+        dryRun.note(ctl, request.getDenyAnonymous(), Consequences.DISCONNECTS);
+        dryRun.note(ctl, request.getDenyByDefault(), Consequences.MAY_DROP_WILLS);
     }
 
     private static boolean denies(String value) {

@@ -95,7 +95,7 @@ final class AclCommand {
                             names = {"-q", "--qos"},
                             paramLabel = "QOS",
                             defaultValue = "0",
-                            description = "0, 1 or 2 (0).")
+                            description = "0, 1 or 2 (default: 0).")
                     int qos,
             @Option(
                             names = {"-r", "--retain"},

@@ -120,6 +120,7 @@ final class AclRuleCommands {
                                         }
                                     }),
                             "The rule is added.");
+                    dryRun.note(parent.ctl, !rule.getDeny().isEmpty(), Consequences.MAY_DROP_WILLS);
                     return;
                 } catch (StatusRuntimeException e) {
                     if (e.getStatus().getCode() != Status.Code.ABORTED || attempt == ATTEMPTS) {
@@ -169,6 +170,7 @@ final class AclRuleCommands {
         @Override
         public void run() {
             dryRun.report(parent.ctl, edit(dryRun, this::remove), "The rule is removed.");
+            dryRun.note(parent.ctl, true, Consequences.MAY_DROP_WILLS);
         }
 
         private void remove(List<AclRule> rules) {

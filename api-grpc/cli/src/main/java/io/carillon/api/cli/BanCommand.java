@@ -69,7 +69,7 @@ final class BanCommand {
                                 ban.getKind().name().toLowerCase(Locale.ROOT),
                                 ban.getValue(),
                                 Texts.time(ban.getSince()),
-                                ban.hasUntil() ? Texts.time(ban.getUntil()) : "lifted",
+                                ban.hasUntil() ? Texts.time(ban.getUntil()) : "permanent",
                                 ban.getReason());
                     }
                     ctl.out().show(found, table);
@@ -99,10 +99,11 @@ final class BanCommand {
         AddBanResponse done = stub().addBan(AddBanRequest.newBuilder().setBan(ban).build());
         tellMissing(done.getMissingNodesList());
         ctl.out().done(done, ban.getValue() + " is banned.");
+        Consequences.DISCONNECTS.note(ctl);
     }
 
-    @Command(aliases = "remove", description = "Lifts a ban.")
-    void lift(@ArgGroup(multiplicity = "1") Whom whom) {
+    @Command(aliases = "lift", description = "Removes a ban.")
+    void remove(@ArgGroup(multiplicity = "1") Whom whom) {
         Ban ban = whom.ban().build();
         LiftBanResponse done =
                 stub().liftBan(

@@ -20,6 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
@@ -34,7 +35,6 @@ import picocli.CommandLine.TypeConversionException;
         scope = ScopeType.INHERIT,
         sortOptions = false,
         synopsisSubcommandLabel = "COMMAND",
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",
             "1:rejected or failed",
@@ -151,6 +151,18 @@ final class Carillonctl implements AutoCloseable {
             output = known;
         }
         return known;
+    }
+
+    /** Whether a global option is on the command line, before or after the command. */
+    boolean isGiven(String option) {
+        for (ParseResult part = commandLine().getParseResult();
+                part != null;
+                part = part.subcommand()) {
+            if (part.hasMatchedOption(option)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     CommandLine commandLine() {

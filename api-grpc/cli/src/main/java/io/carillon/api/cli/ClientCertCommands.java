@@ -57,7 +57,7 @@ final class ClientCertCommands {
     @Command(
             name = "revoke",
             description =
-                    "Rejects a client certificate on all nodes, and closes its connections. The user's other certificates keep working.")
+                    "Rejects a client certificate on all nodes, closes its connections and drops their wills. The user's other certificates keep working.")
     static final class Revoke extends Subcommand {
         @Parameters(paramLabel = "FILE", arity = "0..1", description = "The certificate (PEM).")
         @Nullable Path file;
@@ -108,7 +108,7 @@ final class ClientCertCommands {
             String result =
                     count == 0
                             ? "Closed 0 connections."
-                            : "Closed %d %s: %s%s."
+                            : "Closed %d %s: %s%s. Their wills are dropped, so their status topics keep their last value."
                                     .formatted(
                                             count,
                                             count == 1 ? "connection" : "connections",
@@ -252,7 +252,7 @@ final class ClientCertCommands {
                                     UnbindCertificateRequest.newBuilder()
                                             .setFingerprint(fingerprint(certificate))
                                             .build()),
-                    "The binding is removed.");
+                    "The binding is removed, and its connections are closed.");
         }
     }
 

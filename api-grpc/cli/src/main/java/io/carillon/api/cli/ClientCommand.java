@@ -18,11 +18,18 @@ final class ClientCommand {
 
     @Command(description = "Lists clients. In filters, * matches any characters.")
     void list(@Mixin Listing listing, @Mixin ClientFilter filter) {
+        list(ctl, listing, filter);
+    }
+
+    static void list(Carillonctl ctl, Listing listing, ClientFilter filter) {
         listing.run(
                 ctl,
                 () -> {
                     ListClientsResponse found =
-                            listing.read(ctl, filter.request(), stub()::listClients);
+                            listing.read(
+                                    ctl,
+                                    filter.request(),
+                                    ClientServiceGrpc.newBlockingStub(ctl.calls())::listClients);
                     ctl.out().show(found, ClientTables.list(found.getClientsList()));
                 });
     }
@@ -34,7 +41,9 @@ final class ClientCommand {
         look.run(ctl, () -> new ClientScreen(ctl).show(clientId));
     }
 
-    @Command(description = "Disconnects a client. Its session is kept and it may reconnect.")
+    @Command(
+            description =
+                    "Disconnects a client and publishes its will. Its session is kept and it may reconnect.")
     void disconnect(
             @Parameters(paramLabel = "CLIENT") String clientId,
             @Option(
@@ -51,6 +60,7 @@ final class ClientCommand {
                                         .build());
         ctl.out()
                 .done(done, "Client " + clientId + " is disconnected from " + done.getNode() + ".");
+        Consequences.PUBLISHES_WILLS.note(ctl);
     }
 
     private ClientServiceBlockingStub stub() {

@@ -1,14 +1,9 @@
 package io.carillon.api.cli;
 
-import io.carillon.api.cli.output.Output;
-import io.carillon.api.cli.output.Progress;
-import io.carillon.api.v1.AwaitSyncRequest;
 import io.carillon.api.v1.ClusterServiceGrpc;
 import io.carillon.api.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.carillon.api.v1.FinalizeUpgradeRequest;
 import io.carillon.api.v1.FinalizeUpgradeResponse;
-import io.carillon.api.v1.SyncProgress;
-import java.util.Iterator;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -17,26 +12,15 @@ import picocli.CommandLine.ParentCommand;
 /** The cluster as a whole. */
 @Command(
         name = "cluster",
-        subcommands = {StatusCommand.class, ClusterBackupCommand.class, RebalanceCommand.class},
+        subcommands = {
+            StatusCommand.class,
+            SyncCommand.class,
+            ClusterBackupCommand.class,
+            RebalanceCommand.class
+        },
         description = "Shows cluster health, backs up, rebalances and finalizes upgrades.")
 final class ClusterCommand {
     @ParentCommand Carillonctl ctl;
-
-    @Command(description = "Waits until all replicas are in sync and all nodes are ready.")
-    void sync() {
-        Iterator<SyncProgress> all = stub().awaitSync(AwaitSyncRequest.getDefaultInstance());
-        Output out = ctl.out();
-        try (Progress progress = new Progress(out)) {
-            while (all.hasNext()) {
-                SyncProgress now = all.next();
-                if (out.isForPeople()) {
-                    progress.done(now.getReplicasInSync(), now.getReplicas(), sentence(now));
-                } else {
-                    out.event(now, "");
-                }
-            }
-        }
-    }
 
     @Command(
             name = "finalize",
@@ -68,20 +52,6 @@ final class ClusterCommand {
                                 + done.getChangesList().stream()
                                         .map(line -> " " + line)
                                         .collect(Collectors.joining()));
-    }
-
-    private static String sentence(SyncProgress now) {
-        String waiting =
-                now.getWaitingForCount() == 0
-                        ? ""
-                        : ", waiting for " + String.join(", ", now.getWaitingForList());
-        return now.getReplicasInSync()
-                + " of "
-                + now.getReplicas()
-                + " replicas in sync, "
-                + now.getLagEntries()
-                + " entries behind"
-                + waiting;
     }
 
     private ClusterServiceBlockingStub stub() {

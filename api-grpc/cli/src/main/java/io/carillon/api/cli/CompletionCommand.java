@@ -9,7 +9,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "completion",
         description = {
-            "Prints a shell completion script:",
+            "Prints a shell completion script.",
             "  source <(carillonctl completion bash)",
             "  source <(carillonctl completion zsh)"
         })

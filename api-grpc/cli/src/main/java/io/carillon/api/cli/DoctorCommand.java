@@ -15,7 +15,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "doctor",
         description =
-                "Checks for failures and against the production checklist, and prints each fix.")
+                "Lists the problems of status, and checks the cluster against the production checklist.")
 final class DoctorCommand implements Callable<Integer> {
     enum Threshold {
         CRITICAL,

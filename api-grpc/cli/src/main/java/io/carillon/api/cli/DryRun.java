@@ -1,6 +1,7 @@
 package io.carillon.api.cli;
 
 import com.google.protobuf.Message;
+import io.carillon.api.cli.output.Cell;
 import io.carillon.api.cli.output.Table;
 import io.carillon.api.v1.AccessChange;
 import io.carillon.api.v1.AccessImpact;
@@ -16,6 +17,13 @@ final class DryRun {
             description =
                     "Change nothing; list who would gain or lose access, and the affected queues and retained messages.")
     boolean enabled;
+
+    /** Says what a change does to devices, if it was made. */
+    void note(Carillonctl ctl, boolean changed, Consequences consequences) {
+        if (changed && !enabled) {
+            consequences.note(ctl);
+        }
+    }
 
     void report(Carillonctl ctl, AccessChange change, String done) {
         warn(ctl, change.getWarningsList());
@@ -93,6 +101,6 @@ final class DryRun {
     }
 
     static void warn(Carillonctl ctl, List<String> warnings) {
-        warnings.forEach(warning -> ctl.out().note("Warning: " + warning));
+        warnings.forEach(warning -> ctl.out().note("Warning: " + Cell.printable(warning)));
     }
 }

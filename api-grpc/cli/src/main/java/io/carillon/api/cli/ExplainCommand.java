@@ -40,14 +40,14 @@ final class ExplainCommand implements Callable<Integer> {
             names = {"-p", "--from"},
             paramLabel = "CLIENT",
             defaultValue = "",
-            description = "Client ID of the publisher.")
+            description = "Client ID of the publisher. Without it, no publisher is checked.")
     String publisher;
 
     @Option(
             names = {"-q", "--qos"},
             paramLabel = "QOS",
             defaultValue = "1",
-            description = "0, 1 or 2 (1).")
+            description = "0, 1 or 2 (default: 1).")
     int qos;
 
     @Option(

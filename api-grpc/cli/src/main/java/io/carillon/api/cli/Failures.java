@@ -39,7 +39,11 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
         CommandLine command = error.getCommandLine();
         PrintWriter err = command.getErr();
         err.println(line(String.valueOf(error.getMessage())));
-        if (!UnmatchedArgumentException.printSuggestions(error, err)) {
+        if (String.valueOf(error.getMessage()).equals("Missing required subcommand")) {
+            command.usage(err);
+        } else if (!UnmatchedArgumentException.printSuggestions(error, err)
+                || !HelpPages.isGroup(command.getCommandSpec())) {
+            err.print("For example:\n" + HelpPages.examples(command.getCommandSpec()));
             err.println("Try: " + command.getCommandSpec().qualifiedName() + " --help");
         }
         return ARGUMENTS;

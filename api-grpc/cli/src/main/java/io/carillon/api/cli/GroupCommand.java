@@ -80,6 +80,7 @@ final class GroupCommand {
     @Command(description = "Disconnects all members and rejects their logins.")
     void disable(@Parameters(paramLabel = "NAME") String name, @Mixin DryRun dryRun) {
         put(current(name).setDisabled(true), dryRun, "disabled");
+        dryRun.note(ctl, true, Consequences.DISCONNECTS);
     }
 
     @Command(description = "Enables a disabled group.")
@@ -101,6 +102,7 @@ final class GroupCommand {
                                         .setDryRun(dryRun.enabled)
                                         .build()),
                 "Group " + name + " is removed.");
+        dryRun.note(ctl, true, Consequences.MAY_DROP_WILLS);
     }
 
     private PutGroupRequest.Builder current(String name) {

@@ -19,7 +19,7 @@ final class NewMessage {
             names = {"-q", "--qos"},
             paramLabel = "QOS",
             defaultValue = "1",
-            description = "0, 1 or 2 (1).")
+            description = "0, 1 or 2 (default: 1).")
     int qos;
 
     @Parameters(

@@ -49,7 +49,7 @@ final class NodeCommand {
     @Command(
             description = {
                 "Moves a node's shard leadership and clients to other nodes, so that it can stop without downtime.",
-                "The node rejects new connections until it is resumed or restarted."
+                "Its clients are disconnected, and their wills are published. The node rejects new connections until it is resumed or restarted."
             })
     void drain(
             @Parameters(paramLabel = "NODE") String name,
@@ -82,7 +82,11 @@ final class NodeCommand {
             }
         }
         if (out.isForPeople()) {
-            out.note("Node " + name + " is drained. To undo: carillonctl node resume " + name);
+            out.note(
+                    "Node "
+                            + name
+                            + " is drained: its clients were disconnected, and their wills are published. To undo: carillonctl node resume "
+                            + name);
         }
     }
 
@@ -95,10 +99,10 @@ final class NodeCommand {
     }
 
     @Command(
-            aliases = "decommission",
+            aliases = "retire",
             description =
                     "Decommissions a node for scale-in by moving its replicas to other nodes.")
-    void retire(
+    void decommission(
             @Parameters(paramLabel = "NODE") String name,
             @Option(
                             names = "--undo",
@@ -131,7 +135,7 @@ final class NodeCommand {
                         stub().removeNode(RemoveNodeRequest.newBuilder().setNode(name).build()),
                         "Node "
                                 + name
-                                + " is removed. Wait for its replicas to be rebuilt: carillonctl cluster sync");
+                                + " is removed. If it is to be replaced, start the new node now. Wait for its replicas to be rebuilt: carillonctl cluster sync");
     }
 
     private Node find(String name) {

@@ -14,6 +14,7 @@ import picocli.CommandLine.ParentCommand;
 /** Publishes without an MQTT client. */
 @Command(
         name = "publish",
+        aliases = "pub",
         description = "Publishes a message and waits until it is stored for all durable sessions.")
 final class PublishCommand implements Runnable {
     @ParentCommand Carillonctl ctl;

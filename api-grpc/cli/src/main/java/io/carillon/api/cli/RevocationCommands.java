@@ -32,8 +32,10 @@ final class RevocationCommands {
 
     @Command(
             name = "revoke",
-            description =
-                    "Locks out a user of any kind: connections, console sessions, API tokens, wills and delayed messages.")
+            description = {
+                "Locks out a user of any kind: connections, console sessions, API tokens, wills and delayed messages.",
+                "Wills are dropped, so a retained status topic keeps its last value; the command names those topics."
+            })
     static final class Revoke extends Subcommand {
         @Parameters(paramLabel = "NAME")
         String name = "";

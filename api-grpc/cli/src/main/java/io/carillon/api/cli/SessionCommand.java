@@ -73,13 +73,14 @@ final class SessionCommand {
                         done,
                         "Deleted the session of %s with %d messages."
                                 .formatted(clientId, done.getDroppedMessages()));
+        Consequences.PUBLISHES_WILLS.note(ctl);
     }
 
     @Command(
-            aliases = "transfer",
+            aliases = "give",
             description =
                     "Transfers a session and its client ID to another user, and disconnects the client.")
-    void give(
+    void transfer(
             @Parameters(paramLabel = "CLIENT") String clientId,
             @Parameters(paramLabel = "USER") String userName) {
         GiveSessionResponse done =
@@ -92,6 +93,7 @@ final class SessionCommand {
                 .done(
                         done,
                         "Transferred the session of %s to user %s.".formatted(clientId, userName));
+        Consequences.DISCONNECTS.note(ctl);
     }
 
     private ClientServiceBlockingStub stub() {

@@ -1,9 +1,9 @@
 package io.carillon.api.cli;
 
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -14,63 +14,215 @@ import picocli.CommandLine.Model.CommandSpec;
  */
 final class Subcommands {
     private static final String BACKUP = "backup";
-    private static final Map<String, Supplier<Object>> ALL = new LinkedHashMap<>();
+    private static final Map<String, String> SHORT_NAMES =
+            Map.of("pub", "publish", "sub", "subscribe");
 
-    static {
-        ALL.put("status", StatusCommand::new);
-        ALL.put("cluster", ClusterCommand::new);
-        ALL.put("node", NodeCommand::new);
-        ALL.put("shard", ShardCommand::new);
-        ALL.put("client", ClientCommand::new);
-        ALL.put("session", SessionCommand::new);
-        ALL.put("queue", QueueCommand::new);
-        ALL.put("subscription", SubscriptionCommand::new);
-        ALL.put("retained", RetainedCommand::new);
-        ALL.put("delayed", DelayedCommand::new);
-        ALL.put("work-queue", WorkQueueCommand::new);
-        ALL.put("stream", StreamCommand::new);
-        ALL.put("user", UserCommand::new);
-        ALL.put("ban", BanCommand::new);
-        ALL.put("bridge", BridgeCommand::new);
-        ALL.put("sink", SinkCommand::new);
-        ALL.put("publish", PublishCommand::new);
-        ALL.put("subscribe", SubscribeCommand::new);
-        ALL.put("doctor", DoctorCommand::new);
-        ALL.put("explain", ExplainCommand::new);
-        ALL.put("denials", DenialsCommand::new);
-        ALL.put("trace", TraceCommand::new);
-        ALL.put("top", TopCommand::new);
-        ALL.put("config", ConfigCommand::new);
-        ALL.put("log", LogCommand::new);
-        ALL.put("cert", CertCommand::new);
-        ALL.put("audit", AuditCommand::new);
-        ALL.put("acl", AclCommand::new);
-        ALL.put("auth-source", AuthSourceCommand::new);
-        ALL.put("group", GroupCommand::new);
-        ALL.put("access", AccessCommand::new);
-        ALL.put(BACKUP, BackupCommand::new);
-        ALL.put("export", ExportCommand::new);
-        ALL.put("apply", ApplyCommand::new);
-        ALL.put("history", HistoryCommand::new);
-        ALL.put("undo", UndoCommand::new);
-        ALL.put("import", ImportCommand::new);
-        ALL.put("context", ContextCommand::new);
-        ALL.put("token", TokenCommand::new);
-        ALL.put("completion", CompletionCommand::new);
-    }
+    /** A command, with its line in the help. */
+    record Entry(String name, Supplier<Object> command, String summary) {}
+
+    /** A heading of the help. */
+    record Task(String title, List<Entry> commands) {}
+
+    static final List<Task> TASKS =
+            List.of(
+                    new Task(
+                            "Common commands",
+                            List.of(
+                                    new Entry(
+                                            "status",
+                                            StatusCommand::new,
+                                            "Show whether the cluster is healthy, and its problems"),
+                                    new Entry("ls", ListClientsCommand::new, "List clients"),
+                                    new Entry(
+                                            "client",
+                                            ClientCommand::new,
+                                            "Show a client's story, or disconnect it"),
+                                    new Entry(
+                                            "publish",
+                                            PublishCommand::new,
+                                            "Publish a message (alias: pub)"),
+                                    new Entry(
+                                            "subscribe",
+                                            SubscribeCommand::new,
+                                            "Print messages as they are published (alias: sub)"),
+                                    new Entry(
+                                            "user",
+                                            UserCommand::new,
+                                            "Add, change and revoke users"))),
+                    new Task(
+                            "Troubleshooting",
+                            List.of(
+                                    new Entry(
+                                            "doctor",
+                                            DoctorCommand::new,
+                                            "Check for problems and against the production checklist"),
+                                    new Entry(
+                                            "explain",
+                                            ExplainCommand::new,
+                                            "Explain whether a message would reach a client"),
+                                    new Entry(
+                                            "denials",
+                                            DenialsCommand::new,
+                                            "List rejected logins and denied operations"),
+                                    new Entry(
+                                            "trace",
+                                            TraceCommand::new,
+                                            "Watch the packets of a client or topic"),
+                                    new Entry(
+                                            "top",
+                                            TopCommand::new,
+                                            "Watch the busiest clients and topics"),
+                                    new Entry("log", LogCommand::new, "Change log levels"))),
+                    new Task(
+                            "Sessions and messages",
+                            List.of(
+                                    new Entry(
+                                            "session",
+                                            SessionCommand::new,
+                                            "List, transfer and delete persistent sessions"),
+                                    new Entry(
+                                            "queue",
+                                            QueueCommand::new,
+                                            "List and purge a session's queued messages"),
+                                    new Entry(
+                                            "subscription",
+                                            SubscriptionCommand::new,
+                                            "List, add and remove subscriptions"),
+                                    new Entry(
+                                            "retained",
+                                            RetainedCommand::new,
+                                            "Read, set and delete retained messages"),
+                                    new Entry(
+                                            "delayed",
+                                            DelayedCommand::new,
+                                            "List and cancel delayed messages"))),
+                    new Task(
+                            "Streams and integrations",
+                            List.of(
+                                    new Entry(
+                                            "stream",
+                                            StreamCommand::new,
+                                            "Store and read message history"),
+                                    new Entry(
+                                            "work-queue",
+                                            WorkQueueCommand::new,
+                                            "Distribute jobs to workers"),
+                                    new Entry(
+                                            "sink",
+                                            SinkCommand::new,
+                                            "Write messages to Kafka, PostgreSQL or HTTP"),
+                                    new Entry(
+                                            "bridge",
+                                            BridgeCommand::new,
+                                            "Exchange messages with other brokers"))),
+                    new Task(
+                            "Access control",
+                            List.of(
+                                    new Entry("group", GroupCommand::new, "Manage groups of users"),
+                                    new Entry("acl", AclCommand::new, "Allow and deny topics"),
+                                    new Entry(
+                                            "access",
+                                            AccessCommand::new,
+                                            "Set anonymous access and the ACL default"),
+                                    new Entry(
+                                            "ban",
+                                            BanCommand::new,
+                                            "Ban client IDs, users and networks"),
+                                    new Entry(
+                                            "cert",
+                                            CertCommand::new,
+                                            "List, reload, bind and revoke certificates"),
+                                    new Entry(
+                                            "token",
+                                            TokenCommand::new,
+                                            "Issue and revoke API tokens"),
+                                    new Entry(
+                                            "auth-source",
+                                            AuthSourceCommand::new,
+                                            "Test external sources of users and rules"),
+                                    new Entry(
+                                            "audit",
+                                            AuditCommand::new,
+                                            "List recent admin calls"))),
+                    new Task(
+                            "Cluster",
+                            List.of(
+                                    new Entry(
+                                            "cluster",
+                                            ClusterCommand::new,
+                                            "Back up, rebalance, wait for replicas, finalize an upgrade"),
+                                    new Entry(
+                                            "node",
+                                            NodeCommand::new,
+                                            "List, drain, decommission and remove nodes"),
+                                    new Entry(
+                                            "shard",
+                                            ShardCommand::new,
+                                            "List shards and move their leaders"),
+                                    new Entry(
+                                            "backup",
+                                            BackupCommand::new,
+                                            "Back up and restore one node's disk"),
+                                    new Entry(
+                                            "config",
+                                            ConfigCommand::new,
+                                            "Show a node's configuration"))),
+                    new Task(
+                            "Configuration as code",
+                            List.of(
+                                    new Entry(
+                                            "export",
+                                            ExportCommand::new,
+                                            "Print users, rules and definitions as YAML"),
+                                    new Entry("apply", ApplyCommand::new, "Apply such a file"),
+                                    new Entry(
+                                            "history",
+                                            HistoryCommand::new,
+                                            "List the changes that can be undone"),
+                                    new Entry("undo", UndoCommand::new, "Revert a change"),
+                                    new Entry(
+                                            "import",
+                                            ImportCommand::new,
+                                            "Migrate from Mosquitto or EMQX"))),
+                    new Task(
+                            "This program",
+                            List.of(
+                                    new Entry(
+                                            "context",
+                                            ContextCommand::new,
+                                            "Save the addresses and credentials of clusters"),
+                                    new Entry(
+                                            "completion",
+                                            CompletionCommand::new,
+                                            "Print a shell completion script"),
+                                    new Entry(
+                                            "help",
+                                            HelpCommand::new,
+                                            "Show the help of a command"))));
 
     private Subcommands() {}
 
     /** Adds the command that the arguments name first; all if that is none, or needs all. */
     static void add(CommandLine line, String... arguments) {
-        String first = arguments.length == 0 ? "" : arguments[0];
-        Supplier<Object> noun = ALL.get(first);
-        if (noun != null && !first.equals("completion")) {
-            line.addSubcommand(first, noun.get());
-        } else {
-            ALL.forEach((name, each) -> line.addSubcommand(name, each.get()));
-        }
+        String first =
+                arguments.length == 0 ? "" : SHORT_NAMES.getOrDefault(arguments[0], arguments[0]);
+        List<Entry> all = TASKS.stream().flatMap(task -> task.commands().stream()).toList();
+        List<Entry> named = all.stream().filter(each -> each.name().equals(first)).toList();
+        boolean needsAll = named.isEmpty() || first.equals("completion") || first.equals("help");
+        (needsAll ? all : named)
+                .forEach(each -> line.addSubcommand(each.name(), each.command().get()));
+        abbreviateLists(line);
         makeOptional(line, arguments);
+        HelpPages.install(line);
+    }
+
+    private static void abbreviateLists(CommandLine command) {
+        for (CommandLine each : Set.copyOf(command.getSubcommands().values())) {
+            abbreviateLists(each);
+            if (each.getCommandName().equals("list")) {
+                each.getCommandSpec().aliases("ls");
+            }
+        }
     }
 
     /** {@code backup NAME} needs a name, and {@code backup list} none. */

@@ -13,7 +13,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Subscribes without an MQTT client. */
-@Command(name = "subscribe", description = "Prints messages as they are published on any node.")
+@Command(
+        name = "subscribe",
+        aliases = "sub",
+        description = "Prints messages as they are published on any node.")
 final class SubscribeCommand implements Runnable {
     @ParentCommand Carillonctl ctl;
 

@@ -33,7 +33,7 @@ final class TopCommand implements Runnable {
             names = {"-i", "--interval"},
             paramLabel = "SECONDS",
             defaultValue = "1",
-            description = "1 to 60 (1).")
+            description = "1 to 60 (default: 1).")
     int interval;
 
     @Option(

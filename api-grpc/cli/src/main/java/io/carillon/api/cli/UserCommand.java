@@ -206,8 +206,10 @@ final class UserCommand {
     }
 
     @Command(
-            description =
-                    "Changes a user's password. Prompts for it or reads it from standard input.")
+            description = {
+                "Changes a user's password, and disconnects the clients that use the old one unless you give --overlap.",
+                "Prompts for it or reads it from standard input."
+            })
     int password(
             @Parameters(paramLabel = "NAME") String name,
             @Option(
@@ -252,6 +254,7 @@ final class UserCommand {
     @Command(description = "Disconnects a user's clients and rejects its logins.")
     void disable(@Parameters(paramLabel = "NAME") String name, @Mixin DryRun dryRun) {
         change(UpdateUserRequest.newBuilder().setName(name).setDisabled(true), dryRun, "disabled");
+        dryRun.note(ctl, true, Consequences.DISCONNECTS);
     }
 
     @Command(description = "Enables a disabled user.")
@@ -328,9 +331,12 @@ final class UserCommand {
             return previewRemoval(name, dryRun);
         }
         ctl.ask(yes, "Removing the user " + name + " disconnects its clients");
-        return tell(
-                stub().removeUser(RemoveUserRequest.newBuilder().setName(name).build()),
-                "User " + name + " is removed");
+        int exit =
+                tell(
+                        stub().removeUser(RemoveUserRequest.newBuilder().setName(name).build()),
+                        "User " + name + " is removed");
+        dryRun.note(ctl, true, Consequences.DISCONNECTS);
+        return exit;
     }
 
     private int previewRemoval(String name, DryRun dryRun) {

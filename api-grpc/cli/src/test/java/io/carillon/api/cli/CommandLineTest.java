@@ -35,11 +35,49 @@ final class CommandLineTest {
     }
 
     @Test
-    void standardTermsAreAliases() {
-        assertEquals(0, run("node", "decommission", "--help"));
-        assertTrue(out.contains("carillonctl node retire"), out);
-        assertEquals(0, run("session", "transfer", "--help"));
-        assertTrue(out.contains("carillonctl session give"), out);
+    void helpUsesTheVerbsOfTheManual() {
+        assertEquals(0, run("node", "retire", "--help"));
+        assertTrue(out.contains("Usage: carillonctl node decommission"), out);
+        assertEquals(0, run("help", "session", "give"));
+        assertTrue(out.contains("Usage: carillonctl session transfer"), out);
+        assertEquals(0, run("help", "ban"));
+        assertTrue(out.contains("  remove ") && !out.contains("lift"), out);
+    }
+
+    @Test
+    void helpIsACommand() {
+        assertEquals(0, run("--help"));
+        String page = out;
+        assertEquals(0, run("help"));
+        assertEquals(page, out);
+        assertTrue(page.contains("Common commands:\n  status "), page);
+        assertEquals(2, run());
+        assertTrue(err.contains(page), err);
+        assertEquals(2, run("help", "clinet"));
+        assertTrue(err.contains("client"), err);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "pub, publish",
+        "sub, subscribe",
+        "user ls, user list",
+        "backup ls, backup list",
+        "sink dead-letters ls, sink dead-letters list"
+    })
+    void commonCommandsHaveShortNames(String name, String command) {
+        assertEquals(0, run((name + " --help").split(" ")), err);
+        assertTrue(out.contains("Usage: carillonctl " + command + " "), out);
+    }
+
+    @Test
+    void syncWaitsForANodeToListenUntilTheTimeout() throws IOException {
+        int free;
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            free = socket.getLocalPort();
+        }
+        assertEquals(5, run("--timeout", "1", "cluster", "sync", "-a", "127.0.0.1:" + free));
+        assertTrue(err.startsWith("Waiting up to 1 s for the node"), err);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.carillon.api.cli;
 
+import static io.carillon.api.cli.HelpPages.isGroup;
+import static io.carillon.api.cli.HelpPages.ownOptions;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
@@ -29,7 +31,7 @@ final class CommandReferenceTest {
             # carillonctl reference
 
             Run `carillonctl COMMAND` against any node to manage the whole cluster. For credentials, remote access and
-            shell completion, see the [admin API](admin-api.md).
+            shell completion, see the [admin API](admin-api.md). `carillonctl help COMMAND` shows examples, and `ls` is short for every `list`.
 
             %s
 
@@ -65,20 +67,26 @@ final class CommandReferenceTest {
         List<String> described = common.stream().map(CommandReferenceTest::text).toList();
         Help help = help(root);
         return INTRODUCTION.formatted(
-                        children(root)
-                                .map(each -> "[%1$s](#%1$s)".formatted(each.name()))
-                                .collect(joining(", ")),
+                        Subcommands.TASKS.stream()
+                                .map(CommandReferenceTest::row)
+                                .collect(joining("\n", "| Task | Commands |\n|---|---|\n", "")),
                         help.optionList(),
                         help.exitCodeList(),
                         help.optionListExcludingGroups(List.copyOf(common)))
                 + children(root).map(each -> section(each, described)).collect(joining());
     }
 
+    private static String row(Subcommands.Task task) {
+        return task.commands().stream()
+                .map(each -> "[%1$s](#%1$s)".formatted(each.name()))
+                .collect(joining(", ", "| " + task.title() + " | ", " |"));
+    }
+
     /** For each name, the most frequent option, if enough commands have it. */
     private static Collection<OptionSpec> commonOptions(CommandSpec root) {
         Map<String, OptionSpec> byName = new TreeMap<>();
         tree(root)
-                .flatMap(CommandReferenceTest::ownOptions)
+                .flatMap(HelpPages::ownOptions)
                 .collect(groupingBy(CommandReferenceTest::text, TreeMap::new, toList()))
                 .values()
                 .stream()
@@ -114,8 +122,12 @@ final class CommandReferenceTest {
     }
 
     private static String entry(CommandSpec command, List<String> described) {
-        Help help = help(withoutInheritedParts(command));
-        String aliases = String.join(", ", command.aliases());
+        String name = command.qualifiedName().replaceFirst("^carillonctl ", "");
+        Help help =
+                help(
+                        HelpPages.own(command, name, Help.defaultColorScheme(Help.Ansi.OFF))
+                                .commandSpec());
+        String aliases = command.name().equals("list") ? "" : String.join(", ", command.aliases());
         return help.synopsis(0)
                 + help.description().indent(2)
                 + help.parameterList(
@@ -130,43 +142,17 @@ final class CommandReferenceTest {
                 + (aliases.isEmpty() ? "" : "  Alias: " + aliases + "\n");
     }
 
-    private static CommandSpec withoutInheritedParts(CommandSpec command) {
-        CommandSpec copy =
-                CommandSpec.create()
-                        .name(command.qualifiedName().replaceFirst("^carillonctl ", ""));
-        command.positionalParameters().forEach(copy::add);
-        command.argGroups().forEach(copy::addArgGroup);
-        ownOptions(command).filter(option -> option.group() == null).forEach(copy::add);
-        copy.usageMessage()
-                .description(command.usageMessage().description())
-                .footer(command.usageMessage().footer());
-        return new CommandLine(copy).getCommandSpec();
-    }
-
     private static Help help(CommandSpec command) {
         command.usageMessage().autoWidth(false).width(110);
         return new Help(command, Help.defaultColorScheme(Help.Ansi.OFF));
-    }
-
-    private static boolean isGroup(CommandSpec command) {
-        return command.positionalParameters().isEmpty() && !command.subcommands().isEmpty();
     }
 
     private static String text(OptionSpec option) {
         return String.join(",", option.names()) + " " + String.join(" ", option.description());
     }
 
-    private static Stream<OptionSpec> ownOptions(CommandSpec command) {
-        return command.options().stream()
-                .filter(
-                        option ->
-                                !option.inherited()
-                                        && !option.usageHelp()
-                                        && !option.versionHelp());
-    }
-
     private static Stream<CommandSpec> children(CommandSpec command) {
-        return command.subcommands().values().stream().distinct().map(CommandLine::getCommandSpec);
+        return HelpPages.children(command).stream();
     }
 
     private static Stream<CommandSpec> tree(CommandSpec command) {

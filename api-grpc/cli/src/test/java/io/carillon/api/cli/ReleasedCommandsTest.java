@@ -25,27 +25,27 @@ final class ReleasedCommandsTest {
         try (Carillonctl root = new Carillonctl(Map.of())) {
             CommandLine line = new CommandLine(root);
             Subcommands.add(line);
-            command(line.getCommandSpec());
+            command("carillonctl", line.getCommandSpec());
             exitCodes(root, line);
         }
         GeneratedFile.released(getClass(), "carillonctl.txt").assertKeeps(facts);
     }
 
-    private void command(CommandSpec command) {
-        facts.add(command.qualifiedName());
+    private void command(String path, CommandSpec command) {
+        facts.add(path);
         for (OptionSpec option : command.options()) {
             // These are the same everywhere.
             if (!option.inherited() && (command.parent() == null || !isStandard(option))) {
                 for (String name : option.names()) {
-                    argument(command.qualifiedName() + " " + name, option);
+                    argument(path + " " + name, option);
                 }
             }
         }
         for (PositionalParamSpec parameter : command.positionalParameters()) {
             String place = " " + parameter.index() + " " + parameter.paramLabel();
-            argument(command.qualifiedName() + place, parameter);
+            argument(path + place, parameter);
         }
-        command.subcommands().values().forEach(each -> command(each.getCommandSpec()));
+        CommandNames.below(command).forEach((name, each) -> command(path + " " + name, each));
     }
 
     private static boolean isStandard(OptionSpec option) {

@@ -52,15 +52,15 @@ final class ReleasedJsonTest {
         CommandLine line = new CommandLine(new Carillonctl(Map.of()));
         Subcommands.add(line);
         try (FullAnswers node = new FullAnswers()) {
-            run(line.getCommandSpec(), node);
+            run("carillonctl", line.getCommandSpec(), node);
         }
         variables.forEach(each -> facts.add("carillonctl reads " + each));
         GeneratedFile.released(getClass(), "carillonctl-json.txt").assertKeeps(facts);
     }
 
-    private void run(CommandSpec command, FullAnswers node) {
+    private void run(String path, CommandSpec command, FullAnswers node) {
         if (!command.subcommands().isEmpty()) {
-            command.subcommands().values().forEach(each -> run(each.getCommandSpec(), node));
+            CommandNames.below(command).forEach((name, each) -> run(path + " " + name, each, node));
             if (!(command.userObject() instanceof Runnable)) {
                 return;
             }
@@ -74,17 +74,17 @@ final class ReleasedJsonTest {
                         environment(),
                         new PrintWriter(out),
                         new PrintWriter(err),
-                        arguments(command, node.address()));
-        assertNotEquals(WRONG_ARGUMENTS, exit, () -> command.qualifiedName() + " says " + err);
+                        arguments(path, command, node.address()));
+        assertNotEquals(WRONG_ARGUMENTS, exit, () -> path + " says " + err);
         if (node.answers() > before) {
             Object json = new Load(LoadSettings.builder().build()).loadFromString(out.toString());
-            assertInstanceOf(Map.class, json, () -> command.qualifiedName() + " says " + err);
-            fields(command.qualifiedName() + " ", json);
+            assertInstanceOf(Map.class, json, () -> path + " says " + err);
+            fields(path + " ", json);
         }
     }
 
-    private String[] arguments(CommandSpec command, String address) {
-        List<String> words = new ArrayList<>(Arrays.asList(command.qualifiedName().split(" ")));
+    private String[] arguments(String path, CommandSpec command, String address) {
+        List<String> words = new ArrayList<>(Arrays.asList(path.split(" ")));
         words.removeFirst();
         for (OptionSpec option : command.options()) {
             // Of a group that needs one, --client is it.
@@ -97,7 +97,7 @@ final class ReleasedJsonTest {
         if (command.name().equals("export")) {
             words.add("--only=tokens,sinks,bridges,workQueues"); // FullAnswers has no last page
         }
-        if (command.qualifiedName().endsWith("access set")) {
+        if (path.endsWith("access set")) {
             words.add("--default=deny");
         }
         words.addAll(List.of("--output=json", "--address=" + address));
@@ -115,6 +115,9 @@ final class ReleasedJsonTest {
         if (command.userObject() instanceof UserImportCommand
                 || command.userObject() instanceof TokenExplainCommand) {
             words.set(words.size() - 1, "-");
+        }
+        if (command.userObject() instanceof HelpCommand) {
+            words.set(words.size() - 1, "status");
         }
         if (command.name().endsWith("bind")) {
             words.set(words.size() - 1, "ab".repeat(32));

@@ -18,7 +18,8 @@ public record ListenCounts(
         LongAdder overRate,
         LongAdder tlsFailures,
         LongAdder webSocketRefusals,
-        LongAdder proxyRefusals) {
+        LongAdder proxyRefusals,
+        HandshakeFailures handshakes) {
 
     public ListenCounts() {
         this(
@@ -27,6 +28,7 @@ public record ListenCounts(
                 new LongAdder(),
                 new LongAdder(),
                 new LongAdder(),
-                new LongAdder());
+                new LongAdder(),
+                new HandshakeFailures());
     }
 }

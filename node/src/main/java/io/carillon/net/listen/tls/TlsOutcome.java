@@ -3,6 +3,7 @@ package io.carillon.net.listen.tls;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.net.listen.channel.ClientAddress;
 import io.carillon.net.listen.channel.HandshakeEvent;
+import io.carillon.net.listen.channel.ListenCounts;
 import io.carillon.net.listen.channel.TransferAllowance;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -13,7 +14,6 @@ import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertificateException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAdder;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,14 +28,14 @@ public final class TlsOutcome extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net.listen");
 
     private final TlsContext tls;
-    private final LongAdder failures;
+    private final ListenCounts counts;
     private @Nullable Future<?> timeout;
     private boolean queued;
     private long allowedMillis;
 
-    public TlsOutcome(TlsContext tls, LongAdder failures) {
+    public TlsOutcome(TlsContext tls, ListenCounts counts) {
         this.tls = tls;
-        this.failures = failures;
+        this.counts = counts;
     }
 
     @Override
@@ -116,7 +116,9 @@ public final class TlsOutcome extends ChannelInboundHandlerAdapter {
             return; // closing fails the handshake once more
         }
         stopTimeout();
-        failures.increment();
+        counts.tlsFailures().increment();
+        String host = ClientAddress.text(context.channel()).replaceFirst(":\\d+$", "");
+        counts.handshakes().add(host + " at listener " + tls.listener() + ": " + reason);
         LOG.info(
                 "listener {} refused {}: the TLS handshake failed: {}",
                 tls.listener(),

@@ -225,9 +225,11 @@ public final class ClusterNode implements AutoCloseable {
         return health().status();
     }
 
-    /** The body of {@code /health/cluster}. */
+    /** The body of {@code /health/cluster}, without its list of problems. */
     public String clusterHealth() {
-        return http().get("/health/cluster", HTTP_TIMEOUT_MILLIS).body();
+        return http().get("/health/cluster", HTTP_TIMEOUT_MILLIS)
+                .body()
+                .replaceFirst(",\"problems\":.*", "}");
     }
 
     private HttpStatus.Response health() {

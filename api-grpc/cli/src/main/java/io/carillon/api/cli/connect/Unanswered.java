@@ -2,6 +2,7 @@ package io.carillon.api.cli.connect;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -38,6 +39,19 @@ public final class Unanswered {
             }
         }
         return "Check that the node is running with admin.enabled, or try another node: --address HOST:PORT";
+    }
+
+    /** True if the host is up, but nothing listens on the port yet. */
+    public static boolean refuses(String address) {
+        try (Socket socket = new Socket()) {
+            URI uri = URI.create("tcp://" + address);
+            socket.connect(new InetSocketAddress(uri.getHost(), uri.getPort()), WAIT_MILLIS);
+            return false;
+        } catch (ConnectException _) {
+            return true;
+        } catch (IOException | IllegalArgumentException _) {
+            return false;
+        }
     }
 
     /** True if what listens there answers a TLS handshake, whoever signed its certificate. */
