@@ -39,9 +39,11 @@ final class ConnectionWarnings {
                 critical(
                                 "CarillonLoginsFailing",
                                 metric("carillon_connects_unavailable_total")
+                                        .whileServing()
                                         .increase(ofMinutes(5))
                                         .and(
                                                 metric("carillon_connects_unavailable_total")
+                                                        .whileServing()
                                                         .increase(ofMinutes(2))
                                                         .join(
                                                                 metric(
@@ -107,11 +109,14 @@ final class ConnectionWarnings {
                                 "CarillonClientsRejected",
                                 metric("carillon_connects_total", "outcome", "refused")
                                         .as("")
+                                        .whileServing()
+                                        .increase(ofMinutes(5))
                                         .join(
                                                 metric("carillon_connects_unavailable_total")
-                                                        .as(""),
+                                                        .as("")
+                                                        .whileServing()
+                                                        .increase(ofMinutes(5)),
                                                 (all, unavailable) -> all - unavailable)
-                                        .increase(ofMinutes(5))
                                         .above(0),
                                 "Logins rejected in the last 5 minutes: {count}.",
                                 "carillonctl denials lists all, and carillonctl client show explains one.")

@@ -11,6 +11,7 @@ import io.carillon.net.connection.DenialHistory.Action;
 import io.carillon.net.connection.DisconnectHistory;
 import io.carillon.net.listen.channel.HandshakeFailures;
 import io.carillon.session.DropRecord;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.sink.SinkStatus;
 import io.carillon.sink.Sinks;
 import java.time.Duration;
@@ -95,6 +96,11 @@ public record NodeEvidence(
         long oldest = clock.millis() - window.toMillis();
         connections.denials().stream()
                 .filter(each -> each.attempt().action() == action && each.lastMillis() >= oldest)
+                .filter(
+                        each ->
+                                action != Action.CONNECT
+                                        || QueueKind.reservedFor(each.attempt().clientId())
+                                                != QueueKind.BRIDGE)
                 .sorted(Comparator.comparingLong(DenialHistory.Entry::lastMillis).reversed())
                 .limit(CLIENTS_MAX)
                 .forEach(each -> addClient(problem, each.attempt().clientId(), describe(each)));

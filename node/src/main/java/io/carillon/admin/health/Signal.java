@@ -140,4 +140,12 @@ interface Signal {
             return now;
         };
     }
+
+    /**
+     * A counter's growth while this node served its cluster. What a starting or partitioned node
+     * rejects follows from that problem, and would outlast it.
+     */
+    default Signal whileServing() {
+        return new ServingCount(this);
+    }
 }

@@ -148,6 +148,18 @@ final class WarningRulesTest {
     }
 
     @Test
+    void loginsThatAStartingNodeRefusedAreNoProblemOnceItServes() {
+        String refused = " connects_unavailable_total=40 connects_total:outcome:refused=50";
+        assertEquals(List.of(), after(1, "cluster_ready=0 connects_unavailable_total=30"));
+        assertEquals(List.of(), after(2, "cluster_ready=1" + refused));
+        assertEquals(
+                List.of("CarillonLoginsFailing"),
+                after(
+                        1,
+                        "cluster_ready=1 connects_unavailable_total=41 connects_total:outcome:refused=51"));
+    }
+
+    @Test
     void oneRejectedMessageIsNeverCritical() {
         String series = "publishes_refused_total:cause:not-stored=1";
         for (int i = 0; i <= 5; i++) {
