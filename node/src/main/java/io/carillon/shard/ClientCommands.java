@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the packets from connected clients of durable sessions: subscriptions, acknowledgements,
+ * Handles the packets of durable sessions' connected clients: subscriptions, acknowledgements and
  * QoS 2 messages.
  */
 final class ClientCommands {
@@ -151,7 +151,7 @@ final class ClientCommands {
         shard.journal().whenDurable(subscribed::arrive);
     }
 
-    /** A SUBSCRIBE whose answer waits for two: that it is durable, and that other nodes know. */
+    /** A SUBSCRIBE whose SUBACK waits until it is durable and until other nodes know the routes. */
     private final class Subscribed {
         private final Client client;
         private final DurableSession session;
@@ -261,7 +261,7 @@ final class ClientCommands {
         }
     }
 
-    /** What is queued stays queued [MQTT-3.10.4-3] [MQTT3-3.10.4-3]. */
+    /** Messages that are already queued remain queued [MQTT-3.10.4-3] [MQTT3-3.10.4-3]. */
     private void unsubscribe(
             Client client, DurableSession session, Unsubscribe packet, ClientEffects effects) {
         List<ReasonCode> reasons = unsubscribe(client, session, packet.filters(), effects);

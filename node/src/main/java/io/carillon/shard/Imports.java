@@ -7,9 +7,9 @@ import io.carillon.shard.api.SessionImport;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Takes the state of another broker into the shards that this node leads. Nothing is replaced. A
- * future fails with {@link NotLeader}, or with {@code ShardStopped} if the shard can't be changed
- * now.
+ * Imports another broker's state into the shards that this node leads. Existing state is never
+ * replaced. A future fails with {@link NotLeader}, or with {@code ShardStopped} if the shard can't
+ * be changed now.
  */
 @AnyThread
 public final class Imports {

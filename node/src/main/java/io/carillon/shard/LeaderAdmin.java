@@ -51,7 +51,9 @@ public final class LeaderAdmin {
     private static final int SUBSCRIPTIONS_MAX = 1_000;
     private static final long PAGE_BYTES = 256 * 1024;
 
-    /** Queues that are looked at before others have their turn, and those of them that are read. */
+    /**
+     * The limits for one slice of a scan: the queues examined, and those of them read from disk.
+     */
     private static final int LOOKS_MAX = 1_000;
 
     private static final int READS_MAX = 50;
@@ -282,11 +284,14 @@ public final class LeaderAdmin {
         try {
             return row == null ? null : StoredWills.read(shard, row);
         } catch (ShardStopped | StorageException _) {
-            return row; // all else can be told
+            return row; // the rest of the row is still useful
         }
     }
 
-    /** How a session stands for such a message; null if the client has no durable one. */
+    /**
+     * Describes how a session would treat such a message. Returns null if the client has no durable
+     * session.
+     */
     public @Nullable SessionState state(String clientId, Message like) {
         Client client = sessions.find(clientId);
         DurableSession session = client == null ? null : client.session;
@@ -336,16 +341,18 @@ public final class LeaderAdmin {
                 entries, session.outbox().sentSeq(), session.outbox().endSeq(), unsent);
     }
 
-    /** The place behind the last message that waits; null if there is no durable session. */
+    /**
+     * Returns the position after the last queued message, or null if there is no durable session.
+     */
     public @Nullable Long queueEnd(String clientId) {
         DurableSession session = sessionOf(clientId);
         return session == null ? null : session.outbox().endSeq();
     }
 
     /**
-     * Drops messages that wait and were not sent, none from a place on.
+     * Drops up to {@code max} unsent messages before {@code endSeq}.
      *
-     * @return how many; null if there is no durable session (any more)
+     * @return the number dropped, or null if there is no durable session
      */
     public @Nullable Integer purge(String clientId, long endSeq, int max) {
         Client client = sessions.find(clientId);

@@ -38,8 +38,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the state of another broker in a shard that this node leads, by the usual records. On the
- * shard's loop.
+ * Stores another broker's state in a shard that this node leads, using the ordinary records. Used
+ * on the shard's loop.
  */
 final class LeaderImports {
     private static final String QUEUE_FULL =
@@ -130,8 +130,8 @@ final class LeaderImports {
         whenDurable(
                 () -> {
                     session.outbox().committed(end - 1);
-                    // As before a SUBACK: what any node accepts after the answer reaches the
-                    // session.
+                    // As before a SUBACK: a message that any node accepts after the response
+                    // reaches the session.
                     Runnable stored = () -> done.complete(new ImportOutcome.Stored());
                     announcing.add(stored);
                     shard.routeAnnouncer()
@@ -157,7 +157,7 @@ final class LeaderImports {
         }
     }
 
-    /** Why there is no room for the session; null if there is. */
+    /** Returns the limit that prevents the import, or null if there is none. */
     private @Nullable String obstacle(SessionImport part) {
         ShardSettings settings = shard.settings();
         if (part.inFlight().size() + part.queueLength() > settings.queue().messagesMax()) {
@@ -182,7 +182,10 @@ final class LeaderImports {
                 : queueing.obstacle();
     }
 
-    /** True if no client was ever attached to the session, and it has all parts before this one. */
+    /**
+     * Returns true if no client was ever attached to the session, and it has exactly the parts
+     * before this one.
+     */
     private static boolean continues(SessionImport part, DurableSession session) {
         SessionRow row = session.row();
         return row.attachment() == 0
@@ -199,7 +202,10 @@ final class LeaderImports {
         return client;
     }
 
-    /** Writes what is in flight at its places, before the outbox first reads its queue. */
+    /**
+     * Writes the in-flight messages at their positions. Must run before the outbox first reads its
+     * queue.
+     */
     private void place(long session, List<Unfinished> inFlight) {
         StoredQueues queues = shard.queues();
         long seq = inFlight.getFirst().seq();
@@ -230,7 +236,7 @@ final class LeaderImports {
         }
     }
 
-    /** Returns the bytes that the entry counts for. */
+    /** Returns the entry's size. */
     private int add(long session, long seq, Publish publish, long bytesBefore) {
         Queued queued =
                 new Queued(
@@ -246,7 +252,7 @@ final class LeaderImports {
         return queued.bytes();
     }
 
-    /** False if the queue has no room for all: no policy drops a part of an import. */
+    /** Returns false if the messages don't all fit. No drop policy applies to an import. */
     private boolean enqueue(Client client, DurableSession session, List<Publish> messages) {
         Outbox outbox = session.outbox();
         for (Publish publish : messages) {

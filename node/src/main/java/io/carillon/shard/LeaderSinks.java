@@ -33,7 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** The queues of sinks in a shard, while this node leads it. On the shard's loop. */
+/** Manages a shard's sink queues while this node leads it. Used on the shard's loop. */
 final class LeaderSinks {
     private final ShardContext shard;
     private final Sessions sessions;
@@ -203,7 +203,7 @@ final class LeaderSinks {
         whenDurable(shard, true, done);
     }
 
-    /** Pauses or resumes the queues of a sink; answers how many there are here. */
+    /** Pauses or resumes a sink's queues, and completes with their number in this shard. */
     void pause(String sink, boolean paused, CompletableFuture<Integer> done) {
         int count = 0;
         for (Client client : sessions.sinks()) {
@@ -218,7 +218,10 @@ final class LeaderSinks {
         whenDurable(shard, count, done);
     }
 
-    /** Answers how many messages can be read: at once, or when there may be some. */
+    /**
+     * Completes with the number of readable messages: at once if there are any, or else when there
+     * may be some.
+     */
     void awaitMessages(SinkSession session, CompletableFuture<Long> done) {
         SinkQueue queue = queue(session);
         Outbox outbox = outbox(session);

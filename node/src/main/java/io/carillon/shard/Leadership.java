@@ -51,9 +51,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A shard while this node leads it: takes commands, gives them to its parts, and writes its log. A
- * command that fails is told to its sender; the loop goes on. With the leadership all of it goes,
- * and the next one begins with what is stored.
+ * One term of this node as a shard's leader. It receives commands, dispatches them to its
+ * components, and writes the shard's log. A failed command is reported to its sender and does not
+ * stop the loop. All of its state is discarded when the leadership ends; the next one starts from
+ * the store.
  */
 final class Leadership {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
@@ -158,7 +159,7 @@ final class Leadership {
         sessions.connections().reviewClosing();
     }
 
-    /** Wills and expiries begin: all shards' subscriptions are in the trie by now. */
+    /** Starts wills and expiries. All shards' subscriptions must be in the trie by now. */
     void begin() {
         if (!journal.leads()) {
             return;
@@ -172,7 +173,10 @@ final class Leadership {
         }
     }
 
-    /** Nothing more becomes durable: tells who waits, and lets the clients of sessions go. */
+    /**
+     * Called when nothing can become durable any more. Fails the waiting requests, and disconnects
+     * the clients of durable sessions.
+     */
     void stop(String reason) {
         journal.stop();
         streams.end();
@@ -182,7 +186,10 @@ final class Leadership {
         workQueues.end(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, reason);
     }
 
-    /** Another node is about to lead: whoever is connected is sent there, as are all commands. */
+    /**
+     * Called before a leadership transfer. Redirects all connections and commands to the next
+     * leader.
+     */
     void pause(String reason) {
         journal.pause();
         intake.release();
@@ -191,14 +198,17 @@ final class Leadership {
         workQueues.end(ReasonCode.USE_ANOTHER_SERVER, reason);
     }
 
-    /** It does not: connections come back. */
+    /**
+     * Called when a transfer is abandoned. The redirected connections announce themselves here
+     * again.
+     */
     void resume() {
         journal.resume();
         rollCall.begin();
         recovery.awaitAnnouncements();
     }
 
-    /** Another node leads from here on: whoever waits, or is connected, is sent there. */
+    /** Ends the leadership. Redirects all connections and waiting requests to the next leader. */
     void end(String reason) {
         journal.lose();
         streams.end();
@@ -235,7 +245,7 @@ final class Leadership {
         return false;
     }
 
-    /** The operators' side. */
+    /** Returns the admin operations. */
     LeaderAdmin supervision() {
         return new LeaderAdmin(
                 context,
@@ -250,7 +260,6 @@ final class Leadership {
                 readers);
     }
 
-    /** The side of state that comes from other brokers. */
     ShardContext context() {
         return context;
     }
@@ -262,7 +271,6 @@ final class Leadership {
         return imports;
     }
 
-    /** The sinks' side. */
     LeaderSinks sinks() {
         return sinks;
     }
@@ -315,7 +323,7 @@ final class Leadership {
         presence.storePending();
     }
 
-    // The clients' side; each on the shard's loop.
+    // Calls from connections, on the shard's loop.
 
     void attach(AttachRequest request) {
         deferred().load(request.clientId());
@@ -328,7 +336,7 @@ final class Leadership {
         }
     }
 
-    /** Runs the task once it is decided which of the connections that were announced are in. */
+    /** Runs the task once it is decided which of the node's announced connections are attached. */
     void confirm(NodeId node, Runnable then) {
         if (journal.leads() && !journal.isPaused()) {
             rollCall.audit(node, then);
@@ -393,7 +401,7 @@ final class Leadership {
                 });
     }
 
-    /** Carries out what an attached connection asks, from this node or another. */
+    /** Executes a command from an attached connection on this node or another. */
     void execute(
             String clientId, long attachment, SessionCommand command, @Nullable Receipt receipt) {
         if (WorkQueueSpec.isWorker(clientId)) {
@@ -429,7 +437,7 @@ final class Leadership {
                             clientId,
                             attachment,
                             (client, session) -> scheduler.allowWindow(client, session, ceiling));
-            // The scheduler asks the channel itself whether it is congested.
+            // The scheduler checks the channel for congestion itself.
             case SessionCommand.Flow _ ->
                     withSession(clientId, attachment, (client, _) -> scheduler.wake(client));
             case SessionCommand.Renew renewal -> renew(clientId, attachment, renewal);
@@ -513,12 +521,15 @@ final class Leadership {
                 });
     }
 
-    /** True if another node leads, or will: the connection stays and is sent there. */
+    /**
+     * Returns true if another node leads or is about to, so that connections are redirected instead
+     * of closed.
+     */
     boolean isLost() {
         return journal.isLost();
     }
 
-    // The router's side; each on the shard's loop.
+    // Calls from the router, on the shard's loop.
 
     void receive(ShardMessage message, @Nullable Receipt receipt) {
         deferred().loadSubscribers(message.publication().message().topic());
@@ -543,7 +554,7 @@ final class Leadership {
         return retaining;
     }
 
-    /** Whatever fails is told to its sender; what should not have failed is told to people too. */
+    /** Logs an unexpected failure. The caller reports every failure to the command's sender. */
     private void commandFailed(RuntimeException e) {
         if (!(e instanceof ShardStopped)) {
             LOG.error("a command on shard {} failed", context.number(), e);

@@ -1,6 +1,6 @@
 package io.carillon.shard;
 
-/** This node does not lead the shard that was asked: another one does, or none. No stack trace. */
+/** Thrown if this node does not lead the requested shard. Has no stack trace. */
 public final class NotLeader extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One shard on this node: applies its records, and serves its clients while this node leads it. On
- * the shard's loop.
+ * One shard on this node. It applies the shard's records, and serves its clients while this node
+ * leads it. Used on the shard's loop.
  */
 final class Shard implements ShardMachine<ShardRecord> {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
@@ -58,13 +58,15 @@ final class Shard implements ShardMachine<ShardRecord> {
     /** From the start of a load until no session is deferred. Any thread. */
     private volatile boolean incomplete;
 
-    /** One that is over; its sessions are in the trie until that knows them to be elsewhere. */
+    /**
+     * An ended leadership. Its sessions stay in the trie until that has a route to the new leader.
+     */
     private @Nullable Leadership leaving;
 
-    /** The leadership that begins when the former one has left. */
+    /** The epoch of a leadership that starts once the previous one is unloaded. */
     private @Nullable Epoch next;
 
-    /** Whether wills and expiries may begin: the node's other parts are there. */
+    /** Whether the rest of the node has started, so that wills and expiries may begin. */
     private boolean begun;
 
     Shard(ShardSite site, AtomicInteger stalledInboxes) {
@@ -110,7 +112,7 @@ final class Shard implements ShardMachine<ShardRecord> {
         }
     }
 
-    // The log's side.
+    // Calls from the log.
 
     @Override
     public void lead(Epoch epoch) {
@@ -223,7 +225,7 @@ final class Shard implements ShardMachine<ShardRecord> {
         leader.deferred().finish();
     }
 
-    /** Wills and expiries begin: all shards' subscriptions are in the trie by now. */
+    /** Starts wills and expiries. All shards' subscriptions must be in the trie by now. */
     void begin() {
         begun = true;
         if (leadership != null) {
@@ -276,7 +278,10 @@ final class Shard implements ShardMachine<ShardRecord> {
         }
     }
 
-    /** No message passes the sessions by: the trie knows where they are by now. */
+    /**
+     * Unloads an ended leadership. The trie has a route to the new leader by now, so no message
+     * misses the sessions.
+     */
     private void leave(Leadership ended) {
         Slices.run(site.loop(), "unload of shard " + site.number(), () -> unloadSlice(ended));
     }
@@ -319,9 +324,9 @@ final class Shard implements ShardMachine<ShardRecord> {
     }
 
     /**
-     * Has the leadership answer on the shard's loop. Any thread.
+     * Runs a task with the leadership, on the shard's loop. Thread-safe.
      *
-     * @return fails with what the task throws, or with {@link NotLeader}
+     * @return a future that fails with the task's exception, or with {@link NotLeader}
      */
     <T extends @Nullable Object> CompletableFuture<T> call(
             BiConsumer<Leadership, CompletableFuture<T>> task) {
@@ -342,9 +347,12 @@ final class Shard implements ShardMachine<ShardRecord> {
         return e instanceof ShardStopped && leader.isLost() ? new NotLeader(site.number()) : e;
     }
 
-    // The side of clients and the router.
+    // Calls from connections and the router.
 
-    /** Runs the first task on the shard's loop if this node leads, else the second. Any thread. */
+    /**
+     * Runs the first task on the shard's loop if this node leads, and the second otherwise.
+     * Thread-safe.
+     */
     void post(Consumer<Leadership> ifLeader, Runnable otherwise) {
         inbox.execute(
                 () -> {
@@ -372,7 +380,10 @@ final class Shard implements ShardMachine<ShardRecord> {
                 otherwise);
     }
 
-    /** Runs the task on the shard's loop if this node leads, else tells the receipt. Any thread. */
+    /**
+     * Runs the task on the shard's loop if this node leads, and fails the receipt otherwise.
+     * Thread-safe.
+     */
     void post(@Nullable Receipt receipt, Consumer<Leadership> ifLeader) {
         inbox.execute(request(receipt, ifLeader));
     }

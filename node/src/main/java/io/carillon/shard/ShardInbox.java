@@ -70,7 +70,7 @@ final class ShardInbox implements Executor {
         this.name = "request to shard " + shard;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     @Override
     public void execute(Runnable task) {
         execute(task, null);

@@ -33,10 +33,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shard's resources on a node, whether the node leads it or not.
+ * A shard's resources on a node, whether or not the node leads it.
  *
- * @param deliveryLoop the delivery loop of this shard's subscribers in the topic trie
- * @param views what the leader of each shard reads, with what it has appended
+ * @param deliveryLoop the index of this shard's delivery loop in the topic trie
+ * @param views by shard, the leader's view of the store, including its uncommitted changes
  * @param retained the retained messages of all shards
  */
 record ShardSite(
@@ -83,7 +83,7 @@ record ShardSite(
                 unused);
     }
 
-    /** What the parts of a leadership share, new for each. */
+    /** Creates the state that the components of one leadership share. */
     ShardContext context(Epoch epoch, Executor inbox) {
         StoreView store = views.apply(number);
         Journal journal =

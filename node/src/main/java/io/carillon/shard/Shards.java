@@ -58,15 +58,18 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All shards of the node, as connections and the router reach them: each call is posted to the loop
- * of the shard that decides. Any thread may call; no call blocks.
+ * The entry point to this node's shards, for connections and the router. Each call is posted to the
+ * responsible shard's loop. Thread-safe, and no call blocks.
  */
 public final class Shards implements SessionOwner, RetainedSource {
     private final ReplicatedLog<ShardRecord> log;
     private final Shard[] shards;
     private final AtomicInteger stalledInboxes = new AtomicInteger();
 
-    /** Those of one loop stand together: a search goes through them without a wake-up. */
+    /**
+     * The shard numbers, grouped by loop, so that a search passes through a loop's shards without a
+     * wake-up.
+     */
     private final List<Integer> all;
 
     private final ShardMetrics metrics;
@@ -114,18 +117,18 @@ public final class Shards implements SessionOwner, RetainedSource {
     }
 
     /**
-     * The shards of a node, none of them open yet.
+     * Creates a node's shards without opening them.
      *
-     * @param count how many there are; fixed for a data directory
-     * @param loops the loops that they are spread over
-     * @param firstLoop the delivery loop of the first shard in the trie; the others follow
-     * @param views what the leader of each shard reads, with what it has appended; asked for on the
-     *     shard's loop once it is open
-     * @param routeAnnouncer tells other nodes what is subscribed to in the trie
-     * @param publisher the router; asked for after {@link #begin}
-     * @param retained the retained messages of all shards, wherever they are led; null if this node
-     *     leads all
-     * @param rights asked before a will or a retained message goes out
+     * @param count the number of shards, which is fixed for a data directory
+     * @param loops the loops over which they are spread
+     * @param firstLoop the first shard's delivery loop in the trie; the others follow it
+     * @param views by shard, the leader's view of the store, including its uncommitted changes;
+     *     called on the shard's loop once it is open
+     * @param routeAnnouncer announces the trie's subscriptions to other nodes
+     * @param publisher the router; not called before {@link #begin}
+     * @param retained the retained messages of all shards on any node, or null if this node leads
+     *     all
+     * @param rights checked before a will or a retained message is sent
      */
     public static Shards of(
             int count,
@@ -174,16 +177,16 @@ public final class Shards implements SessionOwner, RetainedSource {
         return shards;
     }
 
-    /** Opens all shards; completes once each is open, or with the cause why one can't be. */
+    /** Opens all shards. Completes once all are open, or fails if one can't be opened. */
     public CompletableFuture<Void> open() {
         return CompletableFuture.allOf(
                 all.stream().map(this::open).toArray(CompletableFuture[]::new));
     }
 
     /**
-     * Opens one shard: this node has a replica of it. It serves from when it leads.
+     * Opens a shard of which this node has a replica. It serves requests once it leads.
      *
-     * @return completes once it is open, or with the cause why it can't be
+     * @return a future that completes once the shard is open
      */
     public CompletableFuture<Void> open(int number) {
         return shards[number].open();
@@ -199,7 +202,7 @@ public final class Shards implements SessionOwner, RetainedSource {
         shards[number].warmUp();
     }
 
-    /** Whether queues and retained messages may grow. */
+    /** Returns the check that decides whether queues and retained messages may grow. */
     public DiskSpace diskSpace() {
         return diskSpace;
     }
@@ -227,14 +230,14 @@ public final class Shards implements SessionOwner, RetainedSource {
         return diskSpace.fullDisk();
     }
 
-    /** Starts wills and expiries; to be called once, when all is open and the router is there. */
+    /** Starts wills and expiries. Call it once, when all shards are open and the router exists. */
     public void begin() {
         for (Shard shard : shards) {
             shard.inbox().execute(shard::begin);
         }
     }
 
-    /** From now on this one hears of decisions, or nobody. */
+    /** Sets the watcher of drops, or removes it if it is null. */
     public void watch(@Nullable Watcher next) {
         watcher = next;
     }
@@ -273,7 +276,6 @@ public final class Shards implements SessionOwner, RetainedSource {
                 (leader, done) -> leader.streams().serve(partition, request, done));
     }
 
-    /** Takes in the state of other brokers. */
     public Imports imports() {
         return new Imports(this);
     }
@@ -282,7 +284,6 @@ public final class Shards implements SessionOwner, RetainedSource {
         return shards[number];
     }
 
-    /** How many shards there are. */
     public int count() {
         return shards.length;
     }
@@ -308,7 +309,7 @@ public final class Shards implements SessionOwner, RetainedSource {
                 .post(leader -> leader.attach(request), () -> ledElsewhere(request.channel()));
     }
 
-    /** A connection that another leader attached announces itself; see {@link ReattachRequest}. */
+    /** Announces a connection that an earlier leader attached; see {@link ReattachRequest}. */
     public void reattach(ReattachRequest request) {
         of(request.clientId())
                 .post(leader -> leader.reattach(request), () -> ledElsewhere(request.channel()));
@@ -321,9 +322,9 @@ public final class Shards implements SessionOwner, RetainedSource {
     }
 
     /**
-     * Runs the task on the loop of the shard once it is decided which of the connections that were
-     * announced to it before are in, and the others were told to close. Never, if it is not led
-     * here, or stops being so.
+     * Runs the task on the shard's loop once it is decided which of the node's announced
+     * connections are attached, and the others have been told to close. The task never runs if this
+     * node does not lead the shard, or stops leading it.
      */
     public void confirm(int number, NodeId node, Runnable then) {
         shards[number].postWhenLoaded(leader -> leader.confirm(node, then), () -> {});
@@ -359,11 +360,11 @@ public final class Shards implements SessionOwner, RetainedSource {
     }
 
     /**
-     * Hands a publication to durable sessions of one shard, in the order of the calls of one
-     * thread.
+     * Queues a publication for durable sessions of one shard. Calls from one thread are handled in
+     * order.
      *
-     * @param targets who gets it
-     * @param receipt told when it is stored, or null if nobody waits
+     * @param targets the receivers
+     * @param receipt told when it is stored; may be null
      */
     public void enqueue(
             int number, Publication publication, Targets targets, @Nullable Receipt receipt) {
@@ -390,12 +391,12 @@ public final class Shards implements SessionOwner, RetainedSource {
                 leader -> leader.receive(shardMessage, receipt));
     }
 
-    /** How much there is in a shard, if it is led here; nothing if not. */
+    /** Returns the size of a shard, or zero if this node does not lead it. */
     public CompletableFuture<ShardSize> size(int number) {
         return CompletableFuture.supplyAsync(shards[number]::size, shards[number].inbox());
     }
 
-    /** Runs the task on the loop of a shard, behind all that it was given before. */
+    /** Runs the task on a shard's loop, after all earlier requests. */
     public void runAfterQueued(int number, Runnable task) {
         shards[number].inbox().execute(task);
     }
@@ -405,7 +406,7 @@ public final class Shards implements SessionOwner, RetainedSource {
         shards[number].post(leader -> leader.afterWills(task), task);
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     public void publish(WillCopy will) {
         will.publish(shards[0].router());
     }
@@ -458,7 +459,7 @@ public final class Shards implements SessionOwner, RetainedSource {
                             && page.rows().isEmpty()
                             && next != null
                             && next.after() == null) {
-                        readInTurn(next, sink); // the reader need not hear of each empty shard
+                        readInTurn(next, sink); // skip empty shards without returning to the reader
                     } else {
                         sink.accept(page);
                     }
@@ -466,7 +467,7 @@ public final class Shards implements SessionOwner, RetainedSource {
     }
 
     /**
-     * As {@link #read}, but null if the shard is not led here: another node may have the page.
+     * Like {@link #read}, but the page is null if this node does not lead the shard.
      *
      * @param sink called once, on the shard's loop
      */
@@ -494,7 +495,10 @@ public final class Shards implements SessionOwner, RetainedSource {
         return shards[number(key)];
     }
 
-    /** The shard of a client id or a topic: fixed for ever, since data on disk follows it. */
+    /**
+     * Returns the shard of a client ID or topic. The mapping must never change, because stored data
+     * depends on it.
+     */
     public int number(String key) {
         return number(key, shards.length);
     }

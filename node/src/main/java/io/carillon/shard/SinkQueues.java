@@ -24,9 +24,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queues of sinks in the shards that this node leads. A sink reads its queue where it is, and
- * says afterwards what it has passed on. A future fails with {@link NotLeader}, or with {@code
- * ShardStopped} if the queue can't be used now; one of a leadership that ends may never complete.
+ * Access to the sink queues in the shards that this node leads. A sink reads its queue on the
+ * leader, and then reports which messages it has written. A future fails with {@link NotLeader}, or
+ * with {@code ShardStopped} if the queue can't be used now. It may never complete if the leadership
+ * ends.
  */
 @AnyThread
 public final class SinkQueues {
@@ -89,7 +90,7 @@ public final class SinkQueues {
                 : parallel;
     }
 
-    /** Whether this node leads the shard of a queue, be the queue there or not. */
+    /** Returns whether this node leads the queue's shard, even if the queue does not exist. */
     public CompletableFuture<Boolean> leads(String clientId) {
         return ask(shards.number(clientId), _ -> true).exceptionally(_ -> false);
     }
@@ -120,7 +121,7 @@ public final class SinkQueues {
         var _ = tell(shards.number(clientId), (here, _) -> here.refreshLimits(clientId));
     }
 
-    /** All that are here. */
+    /** Describes the sink queues of all shards that this node leads. */
     public CompletableFuture<List<SinkQueueInfo>> describe() {
         CompletableFuture<List<SinkQueueInfo>> all = CompletableFuture.completedFuture(List.of());
         for (int shard = 0; shard < shards.count(); shard++) {
@@ -133,24 +134,23 @@ public final class SinkQueues {
     }
 
     /**
-     * Makes a queue if it isn't there, and gives it exactly these subscriptions.
+     * Creates a queue if necessary, and sets its subscriptions to exactly these.
      *
-     * @return the queue as it is stored, once all nodes send it messages
+     * @return the stored queue, once all nodes route messages to it
      */
     public CompletableFuture<SinkSession> enrol(
             SinkSession wanted, List<Subscription> subscriptions) {
         return tell(shardOf(wanted), (here, done) -> here.enrol(wanted, subscriptions, done));
     }
 
-    /**
-     * Completes if this node has led the shard at some moment after the call: it commits a record.
-     */
+    /** Commits a record, which proves that this node led the shard at some point after the call. */
     public CompletableFuture<Boolean> confirm(SinkSession session) {
         return tell(shardOf(session), (here, done) -> here.confirm(session, done));
     }
 
     /**
-     * Pauses or resumes a sink's queues; answers how many of them are here, once that is durable.
+     * Pauses or resumes a sink's queues. Once that is durable, completes with their number on this
+     * node.
      */
     public CompletableFuture<Integer> pause(String sink, boolean paused) {
         CompletableFuture<Integer> sum = CompletableFuture.completedFuture(0);
@@ -162,12 +162,15 @@ public final class SinkQueues {
         return sum;
     }
 
-    /** How many messages are to be passed on, once there may be any; 0 while the sink is paused. */
+    /**
+     * Completes with the number of messages to write, once there may be any. It is 0 while the sink
+     * is paused.
+     */
     public CompletableFuture<Long> awaitMessages(SinkSession session) {
         return tell(shardOf(session), (here, done) -> here.awaitMessages(session, done));
     }
 
-    /** The oldest durable messages from a place on. */
+    /** Reads the oldest committed messages from a position on. */
     public CompletableFuture<List<Queued>> read(
             SinkSession session, long fromSeq, int entriesMax, long bytesMax) {
         return ask(shardOf(session), here -> here.read(session, fromSeq, entriesMax, bytesMax));

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether a durable session may have one more subscription. One that it has it may have
- * again, whatever the limits are by now. On the shard's loop.
+ * Decides whether a durable session may add a subscription. It may always renew an existing one,
+ * even if the limits have been lowered. Used on the shard's loop.
  */
 final class SubscriptionCheck {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
@@ -24,7 +24,7 @@ final class SubscriptionCheck {
         this.shard = shard;
     }
 
-    /** What SUBACK says of a filter that is refused; null if it is not. */
+    /** Returns the SUBACK reason code if the filter is refused, or null if it is allowed. */
     @Nullable ReasonCode refusal(Client client, DurableSession session, TopicFilter filter) {
         ShardSettings settings = shard.settings();
         if (settings.isExempt(client.id) || session.subscriptions().containsKey(filter.text())) {

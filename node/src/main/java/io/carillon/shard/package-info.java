@@ -1,7 +1,7 @@
 /**
- * A shard decides for a part of all client ids and retained topics: who is attached, what durable
- * sessions hold, and which retained messages there are. Each lives on one loop, and changes its
- * state by appending records to its log.
+ * Each shard owns a share of the client IDs and retained topics. It decides which connection is
+ * attached, and holds the durable sessions and retained messages. A shard runs on one loop, and
+ * changes its state by appending records to its log.
  */
 @NullMarked
 package io.carillon.shard;

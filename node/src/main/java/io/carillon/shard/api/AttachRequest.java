@@ -28,7 +28,7 @@ public record AttachRequest(
         long caller,
         @Nullable String address) {
 
-    /** A request that is made once. */
+    /** Creates a request that is never repeated. */
     public AttachRequest(
             String clientId,
             Principal principal,
@@ -49,7 +49,7 @@ public record AttachRequest(
                 null);
     }
 
-    /** What is left to know of one that was answered. */
+    /** Returns a copy without the will, which is not needed once the request is answered. */
     public AttachRequest withoutWill() {
         return new AttachRequest(
                 clientId,
@@ -63,7 +63,7 @@ public record AttachRequest(
                 address);
     }
 
-    /** The same request, which may be made again, from that connection by another way. */
+    /** Returns a repeatable copy, with the connection's ID and another channel. */
     public AttachRequest withCaller(long connection, ClientChannel way) {
         return new AttachRequest(
                 clientId,

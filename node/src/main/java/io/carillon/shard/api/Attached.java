@@ -17,8 +17,8 @@ public record Attached(
     }
 
     /**
-     * What its client's session expires after, in seconds, if the client never heard of it: at once
-     * if it was begun for this connection, or -1 for what it was. Its will is not published.
+     * Returns the session expiry for a client that never got its CONNACK: 0 if the session was
+     * created for this connection, or -1 to keep the current value.
      */
     public long unheardExpiry() {
         return sessionPresent ? -1 : 0;

@@ -8,38 +8,37 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection, as its shard sees it. The shard calls on its loop; the connection carries the calls
- * to its event loop, where they arrive in order. No call blocks or throws, also when the connection
- * is gone.
+ * A connection, as its shard sees it. The shard calls on its own loop, and the calls reach the
+ * connection's event loop in order. No call blocks or throws, even after the connection has closed.
  */
 public interface ClientChannel {
-    /** The answer to an attach: the client is in. Comes before any {@link #send}. */
+    /** Accepts the attach. Precedes any {@link #send}. */
     void attached(Attached attached);
 
     /**
-     * The answer to an attach: the client is not let in.
+     * Refuses the attach.
      *
-     * <p>With {@code USE_ANOTHER_SERVER} it says that this node doesn't lead the shard; also later,
-     * to a connection that was let in: nothing more comes from here, and it is to announce itself
-     * to the next leader. Never on a node that stands alone.
+     * <p>{@code USE_ANOTHER_SERVER} means that this node does not lead the shard. It can also be
+     * sent later to an attached connection, which then gets nothing more from this node and must
+     * announce itself to the next leader. A standalone node never sends it.
      */
     void refused(ReasonCode reason, String cause);
 
     /** Packets of the durable session, in the order in which the client must see them. */
     void send(List<Packet> packets);
 
-    /** Ends the connection with that reason; the shard has forgotten the attachment already. */
+    /** Closes the connection with that reason. The shard has already forgotten the attachment. */
     void close(ReasonCode reason, String cause);
 
     /**
-     * True while more waits to be written to the client than the limit allows. The connection sends
-     * {@code SessionCommand.WRITABLE} when that ends. Any thread.
+     * Returns true while the client's write buffer exceeds its limit. The connection sends {@code
+     * SessionCommand.WRITABLE} when that ends. Thread-safe.
      */
     boolean congested();
 
     /**
-     * Another leader has taken the connection over, and knows only what is durable: what follows is
-     * from it. Never on a node that stands alone.
+     * A new leader has taken over the connection, and knows only the durable state. All later calls
+     * come from that leader. Never called on a standalone node.
      */
     default void leaderChanged() {}
 

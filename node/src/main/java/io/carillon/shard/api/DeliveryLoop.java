@@ -5,17 +5,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A loop that owns subscribers, as the router sees it: an event loop with its transient sessions,
- * or a shard with its durable ones. Any thread may call; never blocks.
+ * or a shard with its durable ones. Thread-safe, and never blocks.
  */
 @FunctionalInterface
 public interface DeliveryLoop {
     /**
-     * Hands a publication to subscribers of this delivery loop, in the order of the calls of one
-     * thread.
+     * Delivers a publication to subscribers of this loop. Calls from one thread are handled in
+     * order.
      *
-     * @param targets who gets it
-     * @param receipt told when it is stored, or null if nobody waits. Delivery loops of event loops
-     *     never tell: to be handed over is all there is for a transient session
+     * @param targets the receivers
+     * @param receipt told when it is stored; may be null. Event loops never tell it, because a
+     *     transient session stores nothing
      */
     void deliver(Publication publication, Targets targets, @Nullable Receipt receipt);
 }

@@ -34,7 +34,7 @@ public final class DiskSpace {
         return budget;
     }
 
-    /** Says whether this node's disk has room. */
+    /** Sets whether this node's disk has enough free space. */
     public void allowGrowth(boolean allowed) {
         if (hasRoom != allowed) {
             hasRoom = allowed;
@@ -47,7 +47,7 @@ public final class DiskSpace {
         listener = task;
     }
 
-    /** True if this node's disk has room. */
+    /** Returns true if this node's disk has enough free space. */
     public boolean hasRoom() {
         return hasRoom;
     }

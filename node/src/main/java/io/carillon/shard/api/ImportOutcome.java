@@ -1,13 +1,13 @@
 package io.carillon.shard.api;
 
-/** What became of a session or a retained message of another broker. */
+/** The result of importing another broker's session or retained message. */
 public sealed interface ImportOutcome {
-    /** It is durable; in a dry run, nothing speaks against it. */
+    /** It is durable or, in a dry run, could be imported. */
     record Stored() implements ImportOutcome {}
 
-    /** There is one already, which stays. */
+    /** One already exists, and is kept. */
     record Kept() implements ImportOutcome {}
 
-    /** It can be imported once the cause is mended. */
+    /** It can be imported once the cause is fixed. */
     record Refused(String cause) implements ImportOutcome {}
 }

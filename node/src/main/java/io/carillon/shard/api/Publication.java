@@ -117,12 +117,12 @@ public record Publication(
         this(message, qos, retain, publisherId, 0, null, null);
     }
 
-    /** Who will be asked for, should it be retained. */
+    /** Returns the author, whose permissions are checked again if the message is retained. */
     public @Nullable Author author() {
         return publisherId == null || principal == null ? null : new Author(publisherId, principal);
     }
 
-    /** The same under another number. */
+    /** Returns a copy with another sequence number. */
     public Publication with(@Nullable PublishSequence other) {
         return new Publication(
                 message,

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 @AnyThread
 @FunctionalInterface
 public interface PublishRights {
-    /** No right is ever withdrawn. */
+    /** Allows everything, as if no permission were ever revoked. */
     PublishRights UNCHANGED = (_, _, _, _, _) -> CompletableFuture.completedFuture(true);
 
     enum Kind {

@@ -4,7 +4,7 @@ import io.carillon.session.PublishOutcome;
 import java.util.function.Consumer;
 
 /**
- * Told once when a publication is stored everywhere it must be, or why it is not. Called on any
+ * Told once when a publication is stored everywhere it must be, or has failed. Called on any
  * thread; must return quickly and must not throw.
  */
 @FunctionalInterface
@@ -12,9 +12,9 @@ public interface Receipt {
     void done(PublishOutcome outcome);
 
     /**
-     * False once nobody is there to be told, as the connection that waited has ended, or once
-     * somebody else makes the publication instead: what was not handed out by then need not be, and
-     * may be over already. Any thread.
+     * Returns false once the outcome no longer matters, because the waiting connection has ended or
+     * another leader has taken over the publication. Parts that are not delivered by then can be
+     * dropped, and may be outdated. Thread-safe.
      */
     default boolean isCurrent() {
         return true;

@@ -6,23 +6,26 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cursor of a look-up of retained messages: it goes shard by shard and page by page, so that
+ * The cursor of a lookup of retained messages. It advances shard by shard and page by page, so that
  * neither the broker nor the reader holds more than a page.
  *
- * @param shards those to ask, the next one first; never empty
- * @param after the last topic of the first shard that was read, or null to begin
+ * @param shards the shards left to read, in order; never empty
+ * @param after the last topic read from the first shard, or null to start at its beginning
  */
 public record RetainedQuery(TopicFilter filter, List<Integer> shards, @Nullable Topic after) {
     public RetainedQuery {
         shards = List.copyOf(shards);
     }
 
-    /** The shard to ask next. */
+    /** Returns the shard to read next. */
     public int shard() {
         return shards.getFirst();
     }
 
-    /** What to ask next, once a shard's page ended behind that topic, or at its end (null). */
+    /**
+     * Returns the next query after a page that ended with that topic, or with the end of the shard
+     * (null). Returns null after the last shard.
+     */
     public @Nullable RetainedQuery next(@Nullable Topic last) {
         if (last != null) {
             return new RetainedQuery(filter, shards, last);

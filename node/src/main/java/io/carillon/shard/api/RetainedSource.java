@@ -4,10 +4,13 @@ import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.TopicFilter;
 import java.util.function.Consumer;
 
-/** Retained messages by filter, page by page. The caller asks for a page when it has room. */
+/**
+ * Reads retained messages by filter, page by page. The caller requests a page when it has capacity
+ * for it.
+ */
 @AnyThread
 public interface RetainedSource {
-    /** Where a look-up begins. */
+    /** Returns the first query of a lookup. */
     RetainedQuery retained(TopicFilter filter);
 
     /**

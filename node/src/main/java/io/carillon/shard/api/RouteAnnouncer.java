@@ -7,12 +7,13 @@ import io.carillon.mqtt.packet.Topic;
 import java.util.List;
 
 /**
- * Tells other nodes what the durable sessions of shards want, as the topic trie hears it, while
- * this node leads these shards. Never blocks; what comes from one thread is done in order.
+ * Announces the subscriptions of shards' durable sessions to other nodes, while this node leads
+ * these shards. The trie reports the subscriptions themselves. Never blocks, and calls from one
+ * thread are handled in order.
  */
 @AnyThread
 public interface RouteAnnouncer {
-    /** There is no other node. */
+    /** For a standalone node. */
     RouteAnnouncer NONE =
             new RouteAnnouncer() {
                 @Override
@@ -42,25 +43,28 @@ public interface RouteAnnouncer {
                 }
             };
 
-    /** This node leads from here on; what the shard's sessions want will come to be in the trie. */
+    /**
+     * This node has become the shard's leader, and is about to load its subscriptions into the
+     * trie.
+     */
     void lead(int shard, Epoch epoch);
 
-    /** The trie has all that the shard's sessions want: other nodes may go by that. */
+    /** The trie has all of the shard's subscriptions, so other nodes may rely on them. */
     void restored(int shard);
 
     /**
-     * This node leads no longer.
+     * This node is no longer the shard's leader.
      *
-     * @param then run once the trie knows of the shard as one led elsewhere, so that its sessions
-     *     can be taken out; on any thread, perhaps before the call returns
+     * @param then run once the trie has a route to the shard's new leader, so that its sessions can
+     *     be removed; on any thread, possibly before the call returns
      */
     void resign(int shard, Runnable then);
 
     /**
-     * Runs the task once all reachable nodes know what the shard's sessions wanted up to now, or
-     * the time for that is over. On any thread, perhaps before the call returns. Never, if the end
-     * of this leadership comes first: others may have heard of the next leader and not yet of what
-     * it wants.
+     * Runs the task once all reachable nodes know the shard's current subscriptions, or the wait
+     * times out. It runs on any thread, possibly before the call returns. It never runs if the
+     * leadership ends first, because other nodes may then know the next leader but not yet its
+     * subscriptions.
      */
     void await(int shard, Runnable task);
 
@@ -104,10 +108,10 @@ public interface RouteAnnouncer {
     }
 
     /**
-     * True if the node of a connection may announce it yet: the very start that it was made in is a
-     * member.
+     * Returns true if a connection's node may still announce it, because the incarnation that
+     * accepted it is a member.
      *
-     * @param connection what it is called, as in {@link AttachRequest#caller}
+     * @param connection its ID, as in {@link AttachRequest#caller}
      */
     boolean isThere(long connection);
 }

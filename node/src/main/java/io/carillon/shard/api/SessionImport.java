@@ -6,12 +6,12 @@ import io.carillon.record.Principal;
 import java.util.List;
 
 /**
- * A session of another broker, with a part of its queue.
+ * A session of another broker, with one part of its queue.
  *
- * @param expirySeconds how long it waits for its client; above 0
- * @param inFlight sent and not completed, in their order; in the first part only
- * @param queue not sent yet: those from {@code queueOffset} on
- * @param queueLength how many all parts have
+ * @param expirySeconds the session expiry interval, above 0
+ * @param inFlight the messages that were sent but not completed, in order; only in the first part
+ * @param queue the unsent messages from {@code queueOffset} on
+ * @param queueLength the number of unsent messages in all parts
  */
 public record SessionImport(
         String clientId,
@@ -25,8 +25,8 @@ public record SessionImport(
     /**
      * A message in flight.
      *
-     * @param seq a place in the queue that gives it the packet identifier which the client knows
-     * @param released true if PUBREL is what is left to send
+     * @param seq a queue position that yields the packet identifier that the client knows
+     * @param released true if only PUBREL remains to be sent
      */
     public record Unfinished(long seq, Publish publish, boolean released) {}
 

@@ -5,9 +5,9 @@ import io.carillon.session.SessionCommand;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shards as connections use them: who is attached, and the durable sessions. Calls post to the
- * shard of the client id and return at once; answers come through the {@code ClientChannel} of the
- * attach request.
+ * The shards as connections use them: they decide which connection is attached, and own the durable
+ * sessions. Each call is posted to the client ID's shard and returns at once. Responses come
+ * through the {@code ClientChannel} of the attach request.
  */
 @AnyThread
 public interface SessionOwner {
@@ -17,18 +17,21 @@ public interface SessionOwner {
      */
     void attach(AttachRequest request);
 
-    /** Passes a command of an attached connection on; those of an older attachment are dropped. */
+    /**
+     * Forwards a command from an attached connection. Commands from an older attachment are
+     * dropped.
+     */
     void execute(String clientId, long attachment, SessionCommand command);
 
     /**
-     * The connection has heard of {@code ClientChannel.leaderChanged}; what it tells next is for
-     * that one.
+     * Acknowledges {@code ClientChannel.leaderChanged}. The connection's later commands are meant
+     * for the new leader.
      */
     default void leaderChangeSeen(String clientId, long attachment) {}
 
     /**
-     * True if connections outlive the leader of their session: {@code ClientChannel.leaderChanged}
-     * comes.
+     * Returns true if a connection can outlive its session's leader, so that {@code
+     * ClientChannel.leaderChanged} may be called.
      */
     default boolean leadersChange() {
         return false;
@@ -39,7 +42,7 @@ public interface SessionOwner {
         return false;
     }
 
-    /** True while too much waits to become durable: publishers should pause. */
+    /** Returns true while too many writes are pending, so that publishers should pause. */
     boolean congested();
 
     /** True while too much waits for the leaders of shards, or for other nodes. */
@@ -67,7 +70,7 @@ public interface SessionOwner {
         return false;
     }
 
-    /** The disk that has no room for messages now, for people; null if all have. */
+    /** Describes the disk that is too full for messages, or returns null if there is none. */
     @Nullable String fullDisk();
 
     /** False while this node's clients may have been taken over elsewhere without its knowledge. */

@@ -19,20 +19,20 @@ public record ShardMessage(
         this(publication, purpose, order, 0);
     }
 
-    /** The task of a shard for a publication. */
+    /** What a shard should do with a publication. */
     public sealed interface Purpose {
-        /** Its durable sessions that match get it. */
+        /** Queue it for all matching durable sessions. */
         record Matching() implements Purpose {}
 
         /**
-         * One of its durable sessions gets it, as a member of a shared subscription; or one of the
-         * transient sessions of a node.
+         * Deliver it to one member of a shared subscription: a durable session of the shard, or a
+         * transient session of the node.
          *
-         * @param sharedFilter the group's name included
-         * @param start the one start of the node that it is for, or {@link #ANY_START}
+         * @param sharedFilter the filter, including the group's name
+         * @param start the node's incarnation that it is meant for, or {@link #ANY_START}
          */
         record Member(String sharedFilter, long start) implements Purpose {
-            /** Whoever is there, a shard's leader or any start of a node. */
+            /** For a shard's leader, or for any incarnation of a node. */
             public static final long ANY_START = 0;
 
             public Member(String sharedFilter) {
@@ -56,12 +56,13 @@ public record ShardMessage(
     }
 
     /**
-     * A place in what one start of a node sends to one shard. A leader takes numbers without gaps
-     * only, and sends the rest back: so nothing overtakes what has to be sent again.
+     * A position in the stream from one incarnation of a node to one shard. A leader accepts only
+     * consecutive numbers and refuses the rest, so that nothing overtakes a message that has to be
+     * resent.
      *
-     * @param sender that start of the node; below 0, and like no other
-     * @param number from 1, without gaps
-     * @param first the first number that is not answered yet: with it begins what a new leader gets
+     * @param sender the incarnation's ID, negative and unique
+     * @param number consecutive, from 1
+     * @param first the lowest unacknowledged number, at which a new leader starts
      */
     public record Order(long sender, long number, long first) {}
 }

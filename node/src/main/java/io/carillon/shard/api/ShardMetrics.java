@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/** The counters of a node's shards. Any thread may read. */
+/** The counters of a node's shards. Readable on any thread. */
 public final class ShardMetrics {
     public final QueueCounters queues = new QueueCounters();
     public final ConsumerLag consumerLag = new ConsumerLag();
@@ -61,16 +61,16 @@ public final class ShardMetrics {
     public final AtomicLong broadcastsPending = new AtomicLong();
     public final BroadcastDrops broadcastDrops = new BroadcastDrops();
 
-    /** What these take of the memory, as they are counted for their limits. */
+    /** Their estimated memory, as counted against their limits. */
     public final AtomicLong sessionBytes = new AtomicLong();
 
-    /** New durable sessions that were refused for these limits. */
+    /** New durable sessions that these limits refused. */
     public final LongAdder sessionsRefused = new LongAdder();
 
     /** Durable sessions with a client connected. */
     public final AtomicLong sessionsOnline = new AtomicLong();
 
-    /** What waits in the queues of durable sessions, messages in flight included. */
+    /** The messages in the queues of durable sessions, including those in flight. */
     public final AtomicLong queuedMessages = new AtomicLong();
 
     public final AtomicLong queuedBytes = new AtomicLong();
@@ -78,10 +78,13 @@ public final class ShardMetrics {
     /** Messages that were sent to clients of durable sessions and are not acknowledged. */
     public final AtomicLong inFlight = new AtomicLong();
 
-    /** From the appending of a record until it is durable; one at a time for each shard. */
+    /**
+     * The time from appending a record until it is durable, sampled for one record at a time per
+     * shard.
+     */
     public final Durations commits = new Durations();
 
-    /** Shards that are led here. */
+    /** The shards that this node leads. */
     public final AtomicInteger shardsLed = new AtomicInteger();
 
     public final AtomicLong outboxMessages = new AtomicLong();
@@ -109,12 +112,12 @@ public final class ShardMetrics {
         return sums;
     }
 
-    /** How long the oldest message of a shard's queues has waited, in milliseconds. */
+    /** Records how long the oldest message in a shard's queues has waited. */
     public void longestWait(int shard, long millis) {
         longestWaits.put(shard, millis);
     }
 
-    /** The longest of all shards, in milliseconds. */
+    /** Returns the longest wait in any shard. */
     public long longestWaitMillis() {
         return longestWaits.values().stream().mapToLong(Long::longValue).max().orElse(0);
     }

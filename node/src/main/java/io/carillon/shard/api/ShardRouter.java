@@ -8,30 +8,28 @@ import io.carillon.session.PublishOutcome.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Routes what a shard publishes by itself: wills, and messages of its clients that are numbered
- * first.
+ * Routes the messages that a shard publishes itself: wills, and its clients' messages that it has
+ * numbered.
  */
 public interface ShardRouter {
     PublishOutcome OUT_OF_SYNC =
             Reason.NOT_SENT.because("this node is not in sync with the cluster");
 
     /**
-     * Routes a publication to all that match. Any thread.
+     * Routes a publication to all matching subscribers. Thread-safe.
      *
-     * @param receipt always told, perhaps before the call returns
+     * @param receipt always told, possibly before the call returns
      */
     void publish(Publication publication, Receipt receipt);
 
-    /**
-     * Chooses who gets a message to the topic of the shared subscriptions there are. Any thread.
-     */
+    /** Chooses a member of each shared subscription that matches the topic. Thread-safe. */
     SharedSelection choose(Topic topic);
 
     /**
-     * Routes a publication to all that match, and of shared subscriptions to those chosen. Any
-     * thread.
+     * Routes a publication to all matching subscribers, using the chosen members of shared
+     * subscriptions. Thread-safe.
      *
-     * @param receipt always told, perhaps before the call returns
+     * @param receipt always told, possibly before the call returns
      */
     void publish(Publication publication, SharedSelection selection, Receipt receipt);
 
@@ -67,7 +65,7 @@ public interface ShardRouter {
     /** Makes the matching clean sessions read this retained message again. Any thread. */
     void correct(Message retained);
 
-    /** Chooses another member of a shared subscription, by what is known now. Any thread. */
+    /** Chooses another member of a shared subscription, from the current routes. Thread-safe. */
     SharedSelection choose(TopicFilter sharedFilter, Topic topic);
 
     /**

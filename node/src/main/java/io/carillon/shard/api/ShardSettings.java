@@ -41,12 +41,15 @@ public record ShardSettings(
         return memoryShare.getAsLong();
     }
 
-    /** How much may wait for that client. */
+    /** Returns the queue limits for that client. */
     public QueueLimits queue(String clientId) {
         return ownQueues.limits(clientId, queue);
     }
 
-    /** True for a part of the broker itself, such as a bridge: the limits of clients aren't its. */
+    /**
+     * Returns true for the broker's own clients, such as bridges, which are exempt from client
+     * limits.
+     */
     public boolean isExempt(String clientId) {
         return ownQueues.contains(clientId);
     }
@@ -58,7 +61,9 @@ public record ShardSettings(
                 || !features.streams().isEmpty();
     }
 
-    /** True if another node may lead a shard next, and connections outlive their leader. */
+    /**
+     * Returns true if another node may lead a shard next, so that connections outlive their leader.
+     */
     public boolean isClustered() {
         return reattachMillis > 0;
     }

@@ -24,14 +24,14 @@ public record SharedSelection(List<One> each, boolean complete) {
     }
 
     /**
-     * One shared subscription's.
+     * The choice for one shared subscription.
      *
-     * @param target the member, or the one that stands in for it; null if only its place is known:
-     *     the message may have been routed before
+     * @param target the member or its proxy; null if only its location is known, because the
+     *     message may have been routed before
      */
     public record One(SelectedMember selected, @Nullable Target target) {}
 
-    /** What was chosen before, and stored. */
+    /** Recreates a selection from its stored form. */
     public static SharedSelection again(List<SelectedMember> picks) {
         return picks.isEmpty()
                 ? EMPTY
@@ -48,12 +48,12 @@ public record SharedSelection(List<One> each, boolean complete) {
         return again(picks().stream().filter(SelectedMember.InShard.class::isInstance).toList());
     }
 
-    /** What is stored. */
+    /** Returns the form that is stored. */
     public List<SelectedMember> picks() {
         return each.stream().map(One::selected).toList();
     }
 
-    /** True if it says where a message of this shared subscription goes. */
+    /** Returns true if it has a choice for this shared subscription. */
     public boolean has(String sharedFilter) {
         return each.stream().anyMatch(one -> one.selected().sharedFilter().equals(sharedFilter));
     }

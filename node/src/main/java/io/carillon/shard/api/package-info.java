@@ -1,4 +1,6 @@
-/** The ports and values through which connections, the router and other nodes talk to shards. */
+/**
+ * The interfaces and values through which connections, the router and other nodes talk to shards.
+ */
 @NullMarked
 package io.carillon.shard.api;
 

@@ -37,7 +37,7 @@ public final class Attachments {
     private final Presence presence;
     private long lastAttachment;
 
-    /** Numbers above this one were given by this leadership. */
+    /** Attachment numbers above this one were assigned by this leadership. */
     private long firstAttachment;
 
     public Attachments(
@@ -56,9 +56,9 @@ public final class Attachments {
     }
 
     /**
-     * Begins above all numbers that were ever given.
+     * Starts numbering above all attachments that were ever assigned.
      *
-     * @param newest the highest that is stored
+     * @param newest the highest stored attachment number
      */
     public void lead(long newest) {
         lastAttachment = Math.max(shard.journal().firstAttachment(), newest);
@@ -190,8 +190,9 @@ public final class Attachments {
     }
 
     /**
-     * True if no client can know of the session: the connection that opened it asks again, or was
-     * never answered here. Whoever comes then is told that there was none, and subscribes.
+     * Returns true if no client can know of the session, because the connection that opened it is
+     * repeating its request, or was never answered here. The client then gets Session Present 0,
+     * and subscribes.
      */
     private boolean isUnheardOf(@Nullable Client client, boolean asksAgain) {
         SessionRow row = client == null ? null : client.row();
@@ -201,7 +202,10 @@ public final class Attachments {
                 && (asksAgain || !client.answered && row.attachment() > firstAttachment);
     }
 
-    /** On a node alone a will can be due without a word in the store: there is but one opinion. */
+    /**
+     * Returns true if the CONNECT changes a stored row that it must wait for. A standalone node can
+     * treat a will as due without a commit, because no other leader can decide differently.
+     */
     private boolean replacesStored(@Nullable Client client) {
         return client != null
                 && (client.session != null
@@ -241,7 +245,7 @@ public final class Attachments {
         return client;
     }
 
-    /** A connection that another leader attached: adopted if nothing newer is known. */
+    /** Adopts a connection that an earlier leader attached, unless a newer one is known. */
     public void reattach(ReattachRequest request) {
         Client known = sessions.find(request.clientId());
         SessionRow row = known == null ? null : known.row();
@@ -336,7 +340,7 @@ public final class Attachments {
         }
     }
 
-    /** An operator ends a client's connection and its session. */
+    /** Closes a client's connection and deletes its session, at an operator's request. */
     public void end(Client client, String cause) {
         close(client, Plain.SESSION_ENDED, cause, () -> sessions.delete(client));
     }

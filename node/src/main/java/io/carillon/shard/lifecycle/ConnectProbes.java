@@ -72,7 +72,7 @@ final class ConnectProbes {
         return true;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     private void received(Probe probe, Liveness state) {
         switch (state) {
             case Liveness.Waiting _ ->

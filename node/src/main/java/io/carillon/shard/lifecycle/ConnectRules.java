@@ -51,7 +51,7 @@ record ConnectRules(ShardContext shard) {
                         || row.willDelaySeconds() > 0);
     }
 
-    /** Refuses a session that would be new if there is no room for it. */
+    /** Refuses a new session that would exceed the size limits. Returns true if it did. */
     boolean isOneTooMany(AttachRequest request) {
         if (shard.settings().isExempt(request.clientId())) {
             return false;
@@ -76,8 +76,8 @@ record ConnectRules(ShardContext shard) {
     }
 
     /**
-     * A live connection is taken over, a durable session resumed, by the same user; by any if they
-     * are nobody's.
+     * Returns true if the client ID belongs to another user. Only the same user may take over a
+     * connection or resume a session, unless its owner is anonymous.
      */
     private boolean isAnothers(Client client, Principal other) {
         SessionRow row = client.row();

@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The next deadlines of sessions: a will to publish, a session to end. On the shard's loop. */
+/**
+ * The next deadline of each offline session: its delayed will, or its expiry. Used on the shard's
+ * loop.
+ */
 final class Deadlines {
     private record Deadline(long atMillis, String clientId) implements Comparable<Deadline> {
         @Override
@@ -19,7 +22,7 @@ final class Deadlines {
     private final TreeSet<Deadline> order = new TreeSet<>();
     private final Map<String, Deadline> byClient = new HashMap<>();
 
-    /** Sets the one deadline of a client, or clears it with {@link Long#MAX_VALUE}. */
+    /** Sets a client's only deadline, or clears it with {@link Long#MAX_VALUE}. */
     void set(String clientId, long atMillis) {
         Deadline before = byClient.remove(clientId);
         if (before != null) {
@@ -32,7 +35,7 @@ final class Deadlines {
         }
     }
 
-    /** Takes out one client whose deadline has come, or returns null. */
+    /** Removes and returns a client whose deadline has passed, or returns null. */
     @Nullable String poll(long nowMillis) {
         if (order.isEmpty() || order.first().atMillis() > nowMillis) {
             return null;

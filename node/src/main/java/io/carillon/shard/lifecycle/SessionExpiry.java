@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Expires offline sessions and publishes delayed wills, also across steps of the clock. */
 final class SessionExpiry {
-    /** A deadline that has come, but not for sure, is looked at again after this. */
+    /** A deadline that has not certainly passed is checked again after this long. */
     private static final long AGAIN_MILLIS = 1_000;
 
-    /** Less than that is not worth a write for each session. */
+    /** A smaller clock step is not worth a write for each session. */
     private static final long SKIPPED_MILLIS_MIN = 60_000;
 
     private final ShardContext shard;
@@ -23,12 +23,12 @@ final class SessionExpiry {
     private final EvictedSessions evicted;
     private final Deadlines deadlines = new Deadlines();
 
-    /** What the clock had skipped when sessions last followed it. */
+    /** The clock's total skipped time when the deadlines were last adjusted. */
     private long skippedMillis;
 
     private boolean followingClock;
 
-    /** Whether some whose deadline has come have their turn soon. */
+    /** Whether another slice of due deadlines is scheduled. */
     private boolean tendsMore;
 
     SessionExpiry(ShardContext shard, Sessions sessions, EvictedSessions evicted) {
@@ -86,7 +86,7 @@ final class SessionExpiry {
         shard.onceStored(this::tendDue);
     }
 
-    /** What can't be read now is not forgotten. */
+    /** Handles a deadline, and reschedules it if that fails. */
     private void tendAgain(Client client, long now) {
         shard.journal()
                 .attempt(
@@ -133,7 +133,10 @@ final class SessionExpiry {
                                 && hasFollowedClock()));
     }
 
-    /** Who had left before the clock skipped a time has that much longer. */
+    /**
+     * After a forward step of the clock, postpones the deadlines of the clients that were already
+     * offline by the skipped time.
+     */
     private void followClock() {
         long by = shard.clock().skippedMillis() - skippedMillis;
         if (by == 0 || followingClock || !shard.journal().takesMore()) {
@@ -181,7 +184,7 @@ final class SessionExpiry {
         return Math.min(row.willAtMillis(), row.expiresAtMillis());
     }
 
-    /** Nothing has before sessions have followed the clock. */
+    /** No deadline passes until the deadlines have been adjusted to the latest clock step. */
     boolean hasPassed(long deadlineMillis) {
         return shard.clock().hasPassed(deadlineMillis) && hasFollowedClock();
     }

@@ -175,7 +175,10 @@ public final class SessionLoader {
         return client;
     }
 
-    /** The will of a connection that may be there still; one that is replaced is due. */
+    /**
+     * Restores the will of a connection that may still be open. If a newer connection has replaced
+     * it, the will is due.
+     */
     private void restoreWill(SessionRow row) {
         Client known = shard.clients().get(row.clientId());
         SessionRow newer = known == null ? null : known.row();

@@ -23,10 +23,10 @@ record SessionWriter(ShardContext shard, Sessions sessions, SessionExpiry expiry
     }
 
     /**
-     * Stores what CONNECT asked of a durable session, will included [MQTT-3.1.2-7], and opens it if
-     * there is none.
+     * Stores a CONNECT's settings and will in the durable session [MQTT-3.1.2-7], creating the
+     * session if necessary.
      *
-     * @param opened true if the client is told that there was none
+     * @param opened true if the client gets Session Present 0
      */
     private void save(Client client, AttachRequest request, boolean opened) {
         DurableSession session = client.session;
@@ -60,7 +60,7 @@ record SessionWriter(ShardContext shard, Sessions sessions, SessionExpiry expiry
 
     /** Stores the will of a client whose session ends with its connection. */
     private void saveWill(Client client, AttachRequest request) {
-        SessionRow before = client.willRow; // of the same connection, which asks again
+        SessionRow before = client.willRow; // the same connection may be repeating its request
         SessionRow row =
                 new SessionRow(
                         before == null ? sessions.nextNumber() : before.session(),
@@ -79,7 +79,7 @@ record SessionWriter(ShardContext shard, Sessions sessions, SessionExpiry expiry
         client.willRow = StoredWills.connected(row);
     }
 
-    /** The client is that user now: what its session takes counts for it. */
+    /** Sets the client's user, against whose quota its session is counted from now on. */
     void own(Client client, Principal principal) {
         if (!principal.equals(client.principal)) {
             shard.sessionQuota().forget(client);

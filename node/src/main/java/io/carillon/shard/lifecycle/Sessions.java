@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** The life of the sessions of a shard: opened, loaded, disconnected and ended. */
 public final class Sessions implements EvictedSessions.Host {
 
-    /** A session whose import has not ended by then is given up. */
+    /** A session whose import takes longer is deleted. */
     private static final long IMPORT_MILLIS_MAX = 3_600_000;
 
     private final ShardContext shard;
@@ -62,7 +62,7 @@ public final class Sessions implements EvictedSessions.Host {
         this.writer = new SessionWriter(shard, this, expiry);
     }
 
-    /** Durable sessions, their clients connected or not. */
+    /** Returns the number of durable sessions, connected or not. */
     public long count() {
         return evicted.store().totals().sessions() + count + deferred.size();
     }
@@ -131,12 +131,12 @@ public final class Sessions implements EvictedSessions.Host {
         return expiry.isClockSteady();
     }
 
-    /** The clients whose sessions are queues of sinks. */
+    /** Returns the clients whose sessions are sink queues. */
     public List<Client> sinks() {
         return List.copyOf(sinks);
     }
 
-    /** Stores a sink's session, and opens it if there is none. */
+    /** Stores a sink's session, creating it if necessary. */
     public Client save(SinkSession sink) {
         Principal owner = SinkStates.write(shard, sink);
         Client client = shard.clients().computeIfAbsent(sink.clientId(), Client::new);
@@ -191,11 +191,10 @@ public final class Sessions implements EvictedSessions.Host {
     }
 
     /**
-     * Opens a session that is being imported, in place of one that is over. Until {@link #imported}
-     * its row says that it is over, too: so no client resumes a part of it, and a restart clears it
-     * away.
+     * Creates a session for an import, replacing an expired one. Its row marks it as expired until
+     * {@link #imported}, so that no client resumes a partial session and a restart deletes it.
      *
-     * @param sentSeq the place behind its messages in flight
+     * @param sentSeq the position after its in-flight messages
      */
     public Client importing(String clientId, Principal owner, long sentSeq) {
         Client former = shard.clients().get(clientId);
@@ -223,7 +222,7 @@ public final class Sessions implements EvictedSessions.Host {
         return client;
     }
 
-    /** An imported session is whole: it waits so long for its client. */
+    /** Completes an import, and gives the session its real expiry interval. */
     public void imported(Client client, DurableSession session, long expirySeconds) {
         session.save(session.row().withExpirySeconds(expirySeconds), false, effects(client));
         shard.sessionQuota().count(client);
@@ -231,7 +230,7 @@ public final class Sessions implements EvictedSessions.Host {
         evicted.evictor().offline(client);
     }
 
-    /** New sessions are numbered from there on. */
+    /** Sets the number of the next new session. */
     void numberFrom(long first) {
         nextSession = first;
     }
@@ -345,7 +344,7 @@ public final class Sessions implements EvictedSessions.Host {
         }
     }
 
-    /** The client is away, perhaps for long. */
+    /** Drops the will from memory, because the client may be offline for a long time. */
     static void leaveWillToStore(Client client) {
         DurableSession session = client.session;
         if (session != null) {
@@ -353,7 +352,7 @@ public final class Sessions implements EvictedSessions.Host {
         }
     }
 
-    /** Called about once a second: publishes due wills and ends sessions whose time is up. */
+    /** Publishes due wills and ends expired sessions. Called about once a second. */
     public void tick() {
 
         if (shard.clock().timersPaused()) {
@@ -374,13 +373,13 @@ public final class Sessions implements EvictedSessions.Host {
         return row == null ? 0 : row.willBytes();
     }
 
-    /** True if the client's session has come to its end, though nobody has ended it yet. */
+    /** Returns true if the client's session has expired, even if it is not deleted yet. */
     public boolean isOver(Client client) {
         SessionRow row = client.row();
         return row != null && !client.isConnected() && row.isOver(expiry::hasPassed);
     }
 
-    /** Ends a client's session, if it has one: its will goes out, the rest is deleted. */
+    /** Ends a client's session, if it has one: publishes its will and deletes the rest. */
     public void end(Client client) {
         connections.apply(
                 client.id,
@@ -396,7 +395,7 @@ public final class Sessions implements EvictedSessions.Host {
         client.closeReaders();
         SinkQueue sink = sinks.remove(client) ? client.sink() : null;
         DurableSession session = client.session;
-        if (session != null) { // out of the trie, before anything may be refused
+        if (session != null) { // Remove it from the trie before any write can be refused.
             client.session = null;
             for (Subscription subscription : session.subscriptions().values()) {
                 shard.trie().unsubscribe(client.requireSubscriber(), subscription.filter());

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * send a message again.
  */
 public final class DeduplicationTable implements DeduplicationRows {
-    /** Not a filter: the message becomes its topic's retained one. */
+    /** The pseudo filter under which a message is recorded when it is stored as retained. */
     public static final String RETAINED = "$retained";
 
     /** The start of the name under which a stream's partition records its messages. */
@@ -156,7 +156,7 @@ public final class DeduplicationTable implements DeduplicationRows {
                         new DeduplicationRow(verdicts.takes(sequence, null).taken(), shard.now())));
     }
 
-    /** Called about once a second: looks at some rows, and forgets those that are too old. */
+    /** Scans some rows and deletes the expired ones. Called about once a second. */
     public void tick() {
         fenceFilter.scanSlice();
         if (ticks < STEADY_TICKS) {

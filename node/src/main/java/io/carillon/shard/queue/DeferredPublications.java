@@ -23,9 +23,7 @@ public final class DeferredPublications {
     private record Held(Runnable task, int bytes) {}
 
     /**
-     * None waits.
-     *
-     * @param room true if messages can be stored
+     * @param room returns true if messages can be stored
      */
     public DeferredPublications(ShardContext shard, BooleanSupplier room) {
         this.shard = shard;
@@ -46,7 +44,10 @@ public final class DeferredPublications {
                 <= Math.min(BYTES_MAX, shard.settings().memoryBytesMax());
     }
 
-    /** The task stores it, or fails as it does if nothing can be stored any more. */
+    /**
+     * Defers a task that stores the publication, or that fails it if the shard has stopped
+     * accepting writes.
+     */
     public void add(Publication publication, Runnable task) {
         if (waiting.isEmpty()) {
             shard.schedule(LOOK_MILLIS, this::look);
@@ -63,7 +64,9 @@ public final class DeferredPublications {
         }
     }
 
-    /** Lets those go for which there is room, or all if another one leads from now on. */
+    /**
+     * Runs deferred tasks while there is space, or all of them once the leadership pauses or ends.
+     */
     public void run() {
         while (!waiting.isEmpty() && (room.getAsBoolean() || !shard.journal().isOpen())) {
             Held first = waiting.remove();

@@ -18,7 +18,7 @@ final class PendingCommits {
     private final DeduplicationTable deduplication;
     final HeldQos0 held;
 
-    /** What waits for the newest record, if anything that was queued does. */
+    /** What waits for the newest record, or null. */
     private @Nullable Waiting waiting;
 
     private int publicationsWaiting;
@@ -30,10 +30,10 @@ final class PendingCommits {
         this.held = new HeldQos0(shard, scheduler);
     }
 
-    /** A receiver with the place of its message. */
+    /** A receiver, and the position of its message. */
     record Placed(Client client, DurableSession session, long seq) {}
 
-    /** A publisher that waits. */
+    /** A publisher that waits for its outcome. */
     private record Told(@Nullable Receipt receipt, PublishOutcome outcome) {}
 
     /** The receivers and publishers that wait for one record. */
@@ -61,7 +61,7 @@ final class PendingCommits {
         }
 
         void failed() {
-            waiting = null; // the next record has the number of one that was refused
+            waiting = null; // the next record reuses the number of a refused one
             deduplication.forget();
             publicationsWaiting -= told.size();
             told.forEach(each -> done(each.receipt(), shard.journal().failure()));
@@ -69,7 +69,7 @@ final class PendingCommits {
         }
     }
 
-    /** True unless the disk is nearly full, or too much waits for it. */
+    /** Returns true unless the disk is nearly full or too many writes are pending. */
     boolean hasRoom() {
         return shard.journal().takesMore()
                 && shard.diskSpace().mayGrow(shard.number())
@@ -105,7 +105,7 @@ final class PendingCommits {
         return group;
     }
 
-    /** Tells a receipt once everything so far is durable. */
+    /** Tells a receipt the outcome once all earlier changes are durable. */
     void tell(@Nullable Receipt receipt, PublishOutcome outcome) {
         shard.journal()
                 .whenDurable(

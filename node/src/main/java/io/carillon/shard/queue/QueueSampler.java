@@ -11,14 +11,17 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds up what waits in the queues of a shard. Nothing is counted when messages come and go:
- * instead it looks at some sessions each second, and shows a sum when it is round. So the numbers
- * are a second old, and older where there are very many sessions.
+ * Sums the backlogs of a shard's queues for the metrics. Instead of counting each message, it
+ * samples some sessions every second and publishes the sum after each full round. So the figures
+ * are a second old, or older if there are very many sessions.
  */
 public final class QueueSampler {
     private static final int LOOKS_PER_TICK = 2_000;
 
-    /** Queues that nobody has asked for since this node leads the shard: these are read. */
+    /**
+     * The limit for queues that must be read from disk, because this leadership has not used them
+     * yet.
+     */
     private static final int READS_PER_TICK = 50;
 
     private final ShardContext shard;
@@ -66,7 +69,7 @@ public final class QueueSampler {
         }
     }
 
-    /** These queues count for whoever leads the shard now. */
+    /** Removes this shard from the metrics when the leadership ends. */
     public void forget() {
         show(Sum.NOTHING);
     }

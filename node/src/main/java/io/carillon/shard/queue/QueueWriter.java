@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Puts publications into the queues of durable sessions: one record for all of a turn. */
+/** Adds publications to the queues of durable sessions, with one record per turn. */
 public final class QueueWriter {
     private final ShardContext shard;
     private final PendingCommits commits;
@@ -60,7 +60,7 @@ public final class QueueWriter {
         return placement.bridged();
     }
 
-    /** Queues the publication for those targets and tells the receipt once that is durable. */
+    /** Queues the publication for these targets, and tells the receipt once that is durable. */
     public void enqueue(Publication publication, Targets targets, @Nullable Receipt receipt) {
         enqueue(publication, targets, UnaryOperator.identity(), receipt);
     }
@@ -271,12 +271,12 @@ public final class QueueWriter {
         commits.await(receipt, STORED);
     }
 
-    /** True unless the disk is nearly full, or too much waits for it. */
+    /** Returns true unless the disk is nearly full or too many writes are pending. */
     public boolean hasRoom() {
         return commits.hasRoom();
     }
 
-    /** Why there is no room, for people; null if there is. */
+    /** Explains why messages can't be stored, or returns null if they can. */
     public @Nullable String obstacle() {
         return hasRoom()
                 ? null
@@ -301,7 +301,9 @@ public final class QueueWriter {
         return disk == null || !shard.journal().isOpen() ? shard.journal().failure() : disk;
     }
 
-    /** The one target of a message that came by a shared subscription, or null. */
+    /**
+     * Returns the only target of a shared subscription's message, or null for any other message.
+     */
     public static @Nullable Target sharedMember(Targets targets) {
         if (targets.size() == 1) {
             for (Target[] chunk : targets.chunks()) {
@@ -313,7 +315,10 @@ public final class QueueWriter {
         return null;
     }
 
-    /** True if these were found before this node led the shard anew: all of them, then. */
+    /**
+     * Returns true if the targets were matched during an earlier leadership. That holds for all of
+     * them or none.
+     */
     public static boolean areOfFormerLeadership(Targets targets) {
         for (Target[] chunk : targets.chunks()) {
             for (Target target : chunk) {

@@ -24,7 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends what durable sessions have for their clients: once per turn and client, however much came.
+ * Sends durable sessions' messages to their clients, once per turn and client, however many have
+ * arrived.
  */
 public final class SendScheduler {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
@@ -39,7 +40,7 @@ public final class SendScheduler {
         this.shard = shard;
     }
 
-    /** Something may be sent to this client before the turn ends. */
+    /** Schedules sending to this client at the end of the turn. */
     public void wake(Client client) {
         if (client.isConnected()) {
             if (due.isEmpty()) {
@@ -177,7 +178,10 @@ public final class SendScheduler {
         }
     }
 
-    /** Of all clients: those that read slowly keep what they have, and would leave no room. */
+    /**
+     * Frees the read-ahead of all clients. Otherwise slow readers would keep theirs, and leave no
+     * memory for others.
+     */
     private void forgetReadAhead() {
         for (Client client : shard.connected()) {
             DurableSession session = client.session;
@@ -187,7 +191,7 @@ public final class SendScheduler {
         }
     }
 
-    /** Goes on once what is done with is durable. */
+    /** Resumes sending once the completed messages are durable. */
     private void settle(Client client, DurableSession session) {
         Outbox outbox = session.outbox();
         if (outbox.isUnsettled()) {

@@ -9,8 +9,8 @@ import java.util.Map;
 
 /**
  * Tracks each sender's sequence at one receiver, which is a shard's leadership or a node's
- * transient subscribers: a gap is never passed over. Bounded by the starts of other nodes in the
- * time of the taker. On one loop.
+ * transient subscribers. It never skips a gap. It has one entry for each incarnation that has sent
+ * to the receiver. Used on one loop.
  */
 public final class SequenceCheck {
     private final Map<Long, Long> next = new HashMap<>();
@@ -18,13 +18,13 @@ public final class SequenceCheck {
     /** The position of a message in its sender's sequence. */
     public enum Place {
         NEXT,
-        /** It was taken before. */
+        /** It was accepted before. */
         TAKEN,
-        /** Something of its sender is missing before it. */
+        /** An earlier message of its sender is missing. */
         BEHIND_A_GAP
     }
 
-    /** Where it stands; if it is next, it is taken, and what follows it is next. */
+    /** Returns the message's position. If it is the next one, it is accepted. */
     public Place take(ShardMessage.Order order) {
         long expected = Math.max(next.getOrDefault(order.sender(), 0L), order.first());
         if (order.number() > expected) {
@@ -37,7 +37,10 @@ public final class SequenceCheck {
         return Place.NEXT;
     }
 
-    /** A receipt for what was taken: if it is sent back after all, so is what follows it. */
+    /**
+     * Wraps the receipt of an accepted message. If the message is refused after all, so are its
+     * successors.
+     */
     public Receipt watched(ShardMessage.Order order, Receipt receipt) {
         return outcome -> {
             if (outcome == NOT_LEADER) {

@@ -46,8 +46,8 @@ final class SinkWriter {
     }
 
     /**
-     * Whether its publishers wait for the sink. Not for one that this node does not know: nobody
-     * would ever empty its queue.
+     * Returns true if the sink applies backpressure to publishers. A sink that this node does not
+     * know never does, because nothing would drain its queue.
      */
     static boolean holdsBack(ShardContext shard, SinkQueue sink) {
         return sink.session.holdsBack() && shard.settings().isExempt(sink.session.clientId());

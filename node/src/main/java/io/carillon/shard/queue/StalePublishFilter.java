@@ -25,7 +25,7 @@ public final class StalePublishFilter {
     /** The newest attachment of each publisher. */
     private final Map<String, Long> newest = new LinkedHashMap<>(0, 0.75f, true);
 
-    // The youngest entry of that map: a publisher's messages come in runs.
+    // Caches the newest entry of that map, because a publisher's messages arrive in runs.
     private String lastPublisher = "";
     private long lastNewest;
 

@@ -1,4 +1,6 @@
-/** Puts messages into the queues of durable sessions, once and in order, and sends them on. */
+/**
+ * Adds messages to the queues of durable sessions, once and in order, and sends them to clients.
+ */
 @NullMarked
 package io.carillon.shard.queue;
 

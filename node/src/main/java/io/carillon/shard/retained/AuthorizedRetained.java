@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Retained messages but those whose publishers have lost the right to publish them. */
+/** Filters out retained messages whose publishers are no longer authorized to publish them. */
 public record AuthorizedRetained(RetainedSource source, PublishRights rights)
         implements RetainedSource {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");

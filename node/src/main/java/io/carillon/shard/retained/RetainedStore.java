@@ -45,13 +45,13 @@ public final class RetainedStore {
 
     private final Supplier<ShardRecord> turnRecord = this::take;
 
-    /** The newest numbers of this turn's publishers, by their sources. */
+    /** The newest sequence numbers of this turn's publishers, by source. */
     private final Map<Long, Received> origins = new LinkedHashMap<>();
 
-    /** What the node's metrics have of this shard. */
+    /** This shard's share of the node's metrics. */
     private Totals counted = Totals.NONE;
 
-    /** Memory may have changes that the log did not take. */
+    /** Whether memory may have changes that the log refused. */
     private boolean isAhead;
 
     /** Built by the first wildcard look-up. */
@@ -67,13 +67,13 @@ public final class RetainedStore {
         count(shard.ownRetained().totals());
     }
 
-    /** They count for whoever leads now. */
+    /** Removes this shard from the metrics when the leadership ends. */
     public void forget() {
         shard.metrics().shardsLed.decrementAndGet();
         count(Totals.NONE);
     }
 
-    /** A message was published with the retain flag: it becomes its topic's, or clears it. */
+    /** Sets a topic's retained message, or clears it if the payload is empty. */
     public void retain(Publication publication, @Nullable Receipt receipt) {
         Message message = publication.message();
         if (!shard.journal().takesMore()) {
@@ -151,8 +151,8 @@ public final class RetainedStore {
     }
 
     /**
-     * True if a message would exceed the limits: as a further topic, or in bytes. Of what all nodes
-     * may have, a node has the share of the shards that it leads.
+     * Returns true if the message would exceed the limit on topics or on bytes. Each node gets the
+     * share of the cluster-wide limits that corresponds to the shards it leads.
      */
     private boolean isFull(Message message) {
         long messages = shard.metrics().retainedMessages.get();
@@ -166,7 +166,7 @@ public final class RetainedStore {
         if (replaced == null) {
             return true;
         }
-        // One that does not grow always fits.
+        // A replacement that is no larger always fits.
         int more = message.bytes() - replaced.message().bytes();
         return more > 0 && bytes - replaced.message().bytes() > bytesMax;
     }
@@ -183,7 +183,8 @@ public final class RetainedStore {
     }
 
     /**
-     * The changes of a turn are one record: its totals and publishers' numbers are written once.
+     * Adds a change to the turn's record, so that totals and sequence numbers are written once per
+     * turn.
      */
     private void gather(Heard heard) {
         for (Received each : heard.received()) {
@@ -205,7 +206,7 @@ public final class RetainedStore {
         counted = now;
     }
 
-    /** Called about once a second: deletes what has expired. */
+    /** Deletes expired messages. Called about once a second. */
     public void tick() {
         for (Topic topic :
                 shard.ownRetained()

@@ -18,29 +18,29 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shard's record of a client that is connected now or has a session. On the shard's loop.
+ * A shard's record of a client that is connected or has a session. Used on the shard's loop.
  *
- * <p>A client whose session ends with its connection has no {@code session} here: only who is
- * connected, and its will.
+ * <p>For a client whose session ends with its connection, {@code session} is null; the shard knows
+ * only its connection and its will.
  */
 public final class Client implements Watcher.Party {
     public final String id;
 
-    // For the session.
+    // The session.
     public @Nullable DurableSession session;
     public @Nullable DurableSubscriber subscriber;
     public @Nullable Feed feed;
 
-    /** Null while nothing waits for the client. */
+    /** Null while the client's queue is empty. */
     public @Nullable QueueMark queueMark;
 
-    /** The stored row of a client without a durable session that has a will. */
+    /** The row that stores the will of a client without a durable session. */
     public @Nullable SessionRow willRow;
 
-    /** As {@link SessionQuota} has the session. */
+    /** The session's size as last counted by {@link SessionQuota}. */
     long countedBytes;
 
-    // For the attachment.
+    // The attachment.
     public long attachment;
     public @Nullable ClientChannel channel;
     public Principal principal = Principal.ANONYMOUS;
@@ -64,15 +64,15 @@ public final class Client implements Watcher.Party {
         void accept(boolean afterWills);
     }
 
-    /** The retained messages that are on their way to the session's new subscriptions. */
+    /** The replay of retained messages to the session's new subscriptions. */
     public interface Feed {
-        /** A live message of the topic was queued. */
+        /** A live message on the topic was queued. */
         void seen(Topic topic);
 
         /** A live retained message was dropped. */
         void missed(Message update);
 
-        /** Goes on, if the session has room. */
+        /** Continues the replay if the session has capacity. */
         void resume();
 
         /** True if a new feed could resume from what is stored. */
@@ -90,13 +90,13 @@ public final class Client implements Watcher.Party {
         return id;
     }
 
-    /** {@inheritDoc} Its node knows that. */
+    /** {@inheritDoc} Only the connection's node knows it. */
     @Override
     public String address() {
         return "";
     }
 
-    /** The client's place in the topic trie; it has a durable session. */
+    /** Returns the client's entry in the topic trie. It must have a durable session. */
     public DurableSubscriber requireSubscriber() {
         return Objects.requireNonNull(subscriber, "no durable session");
     }
@@ -110,7 +110,7 @@ public final class Client implements Watcher.Party {
         return subscriber == null || session == null ? null : subscriber.sink();
     }
 
-    /** It does not get a message. */
+    /** Records that the client does not get a message. */
     DropRecord decided(String topic, QoS qos, DropRecord.Reason reason, long nowMillis) {
         DropHistory ring = dropHistory;
         if (ring == null) {
@@ -120,12 +120,12 @@ public final class Client implements Watcher.Party {
         return ring.add(topic, qos, reason, nowMillis);
     }
 
-    /** True once there was such a message. */
+    /** Returns true once a drop has been recorded. */
     boolean hasDecisions() {
         return dropHistory != null;
     }
 
-    /** What its session takes, as {@link SessionBytes} reckons; 0 if it has none. */
+    /** Returns its session's memory, as estimated by {@link SessionBytes}, or 0 if it has none. */
     long sessionBytes() {
         DurableSession durable = session;
         if (durable == null) {
@@ -136,7 +136,7 @@ public final class Client implements Watcher.Party {
                 + (hasDecisions() ? SessionBytes.DECISIONS_BYTES : 0);
     }
 
-    /** The last of these, newest first. */
+    /** Returns the recorded drops, newest first. */
     public List<DropRecord> decisions() {
         return DropHistory.newestFirst(dropHistory);
     }
@@ -168,12 +168,12 @@ public final class Client implements Watcher.Party {
         return channel == null ? 0 : channel.caller();
     }
 
-    /** The connection, once it may be told anything; else null. */
+    /** Returns the connection once it has been accepted and may be sent packets, or else null. */
     public @Nullable ClientChannel listening() {
         return answered ? channel : null;
     }
 
-    /** The stored row, or null if nothing is stored of this client. */
+    /** Returns the stored row, or null if nothing is stored for this client. */
     public @Nullable SessionRow row() {
         DurableSession durable = session;
         return durable != null ? durable.row() : willRow;

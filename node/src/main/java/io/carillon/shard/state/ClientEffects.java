@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out what a session's events bring about for one client: appends records, and gathers
- * packets so that all of a turn leave in one call. Made per task; on the shard's loop.
+ * Carries out the effects of a session's events for one client: appends records, and collects
+ * packets so that they are sent in one call. Created per task, on the shard's loop.
  */
 public final class ClientEffects implements Effects {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
@@ -71,7 +71,7 @@ public final class ClientEffects implements Effects {
             case EXPIRED -> metrics.droppedExpired.increment();
             case QUEUE_FULL -> metrics.queueFull.increment();
             case NOT_ALLOWED -> metrics.queues.withheldDropped.increment();
-            case TOO_LARGE, SLOW_READER, POISON_TOPIC -> {} // connections see to these
+            case TOO_LARGE, SLOW_READER, POISON_TOPIC -> {} // connections count these
         }
     }
 
@@ -86,7 +86,7 @@ public final class ClientEffects implements Effects {
         if (packet instanceof Publish publish) {
             bytes += publish.message().bytes();
             if (bytes > BYTES_MAX) {
-                flush(); // so that the connection can say that it is congested
+                flush(); // so that the connection can report congestion
             }
         }
     }
@@ -181,7 +181,7 @@ public final class ClientEffects implements Effects {
                         });
     }
 
-    /** Hands the packets gathered so far to the connection. */
+    /** Passes the collected packets to the connection. */
     public void flush() {
         ClientChannel channel = client.listening();
         if (!packets.isEmpty() && channel != null) {

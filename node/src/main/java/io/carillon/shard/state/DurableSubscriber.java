@@ -129,17 +129,17 @@ public final class DurableSubscriber implements Subscriber {
         return kind.describe(client.id);
     }
 
-    /** Null unless the session is a sink's; to be touched on its shard's loop only. */
+    /** Null unless the session is a sink's. Use it only on its shard's loop. */
     public @Nullable SinkQueue sink() {
         return sink;
     }
 
-    /** The client; to be touched on its shard's loop only. */
+    /** Use the client only on its shard's loop. */
     public Client client() {
         return client;
     }
 
-    /** The session; to be touched on its shard's loop only. */
+    /** Use the session only on its shard's loop. */
     public DurableSession session() {
         return session;
     }
@@ -148,7 +148,9 @@ public final class DurableSubscriber implements Subscriber {
         online = value;
     }
 
-    /** The leadership under which this session was here is over; on its shard's loop. */
+    /**
+     * Marks that the leadership which loaded this session has ended. Called on its shard's loop.
+     */
     public void leave() {
         left = true;
     }
@@ -162,7 +164,9 @@ public final class DurableSubscriber implements Subscriber {
         return evicted;
     }
 
-    /** True after {@link #leave}: a later leadership knows the session by another subscriber. */
+    /**
+     * Returns true after {@link #leave}. A later leadership has another subscriber for the session.
+     */
     public boolean hasLeft() {
         return left && !evicted;
     }

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Slows down the publishers of a queue that must not drop. On the shard's loop. */
 public final class PublisherBrake {
-    /** Well below {@code mqtt.publishTimeout}, after which a publisher would send again. */
+    /** Well below {@code mqtt.publishTimeout}, after which a publisher would resend. */
     private static final long HOLD_MILLIS = 5_000;
 
     /**

@@ -64,7 +64,7 @@ public final class QueuePartition {
         this.wanted = Partitions.one(index, base, PartitionAddress.consumerId(consumer));
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     Partitions wanted() {
         return wanted;
     }

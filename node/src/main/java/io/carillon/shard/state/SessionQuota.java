@@ -8,9 +8,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what the durable sessions that this node leads take of its memory, and tells when they may
- * not be more. Those that are there stay, whatever the limits. Anonymous clients are no user. Any
- * thread; bounded by the users that have sessions.
+ * Counts the memory of the durable sessions that this node leads, and decides when no more fit.
+ * Existing sessions are kept whatever the limits. The per-user limit does not apply to anonymous
+ * clients. Thread-safe; bounded by the number of users with sessions.
  */
 public final class SessionQuota {
     private final SessionLimits limits;
@@ -19,9 +19,7 @@ public final class SessionQuota {
     private final Map<String, Long> users = new ConcurrentHashMap<>();
 
     /**
-     * No session is counted yet.
-     *
-     * @param total what metrics show
+     * @param total the sum that the metrics show
      */
     public SessionQuota(SessionLimits limits, AtomicLong total, LongSupplier routeBytes) {
         this.routeBytes = routeBytes;
@@ -29,7 +27,10 @@ public final class SessionQuota {
         this.total = total;
     }
 
-    /** The key of the limit that so many more bytes of a user exceed; null if there is room. */
+    /**
+     * Returns the key of the limit that the user's additional bytes would exceed, or null if they
+     * fit.
+     */
     public @Nullable String exceededBy(long more, @Nullable String user) {
         long own = total.get() + more;
         long failover = limits.nodes() > 1 ? own / (limits.nodes() - 1) : 0;
@@ -44,7 +45,9 @@ public final class SessionQuota {
         return isFull ? "mqtt.sessions.maxBytesPerUser" : null;
     }
 
-    /** The client's session is new, has changed or has ended. On the loop of its shard. */
+    /**
+     * Updates the count after a session is created, changed or ended. Called on its shard's loop.
+     */
     public void count(Client client) {
         count(client, client.sessionBytes());
     }
@@ -59,7 +62,7 @@ public final class SessionQuota {
         }
     }
 
-    /** Another node leads the session. On the loop of its shard. */
+    /** Stops counting a session. Called on its shard's loop. */
     public void forget(Client client) {
         count(client, 0);
     }

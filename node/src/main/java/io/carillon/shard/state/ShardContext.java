@@ -80,7 +80,7 @@ public record ShardContext(
         return clock.millis();
     }
 
-    /** A client of this shard does not get a message. */
+    /** Records that a client of this shard does not get a message. */
     public void decided(Client client, Topic topic, QoS qos, DropRecord.Reason reason) {
         decided(client, topic.name(), qos, reason);
     }
@@ -98,19 +98,19 @@ public record ShardContext(
         }
     }
 
-    /** Runs the task on the shard's loop, if this leadership is not over by then. Any thread. */
+    /** Runs the task on the shard's loop, unless this leadership has ended by then. Thread-safe. */
     public void later(Runnable task) {
         inbox.execute(new WhileLed(this, task));
     }
 
-    /** Runs the task after a while, if this leadership is not over by then. Any thread. */
+    /** Runs the task after a delay, unless this leadership has ended by then. Thread-safe. */
     public void schedule(long millis, Runnable task) {
         loop.schedule(millis, new WhileLed(this, task));
     }
 
     /**
-     * Runs the task on the shard's loop once all that was appended so far is durable, or can't
-     * become so, if this leadership is not over by then.
+     * Runs the task on the shard's loop once all records so far are durable or have failed, unless
+     * this leadership has ended by then.
      */
     public void onceStored(Runnable task) {
         Runnable next = () -> later(task);
@@ -138,10 +138,10 @@ public record ShardContext(
     }
 
     /**
-     * A receipt for what this leadership publishes of what is stored: the next one publishes it
-     * again.
+     * Returns a receipt for a stored message that this leadership publishes, and that the next one
+     * would publish again.
      *
-     * @param then told of the outcome on the shard's loop, if this leadership is not over by then
+     * @param then told the outcome on the shard's loop, unless this leadership has ended by then
      */
     public Receipt receipt(Consumer<PublishOutcome> then) {
         return new Receipt() {
@@ -169,7 +169,10 @@ public record ShardContext(
         }
     }
 
-    /** What the log does not take any more is for the next leader, which finds what is stored. */
+    /**
+     * Runs the task if this node still leads. A write that the log refuses is left to the next
+     * leader, which starts from the store.
+     */
     public void whileLed(Runnable task) {
         if (journal.leads()) {
             journal.attempt(

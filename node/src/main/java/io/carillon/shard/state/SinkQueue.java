@@ -3,7 +3,7 @@ package io.carillon.shard.state;
 import io.carillon.shard.api.SinkSession;
 import org.jspecify.annotations.Nullable;
 
-/** What a leader knows of a sink's queue beyond its session. On the shard's loop. */
+/** A leader's in-memory state of a sink's queue, beyond its session. Used on the shard's loop. */
 public final class SinkQueue {
     public SinkSession session;
     public long dropped;
@@ -18,7 +18,7 @@ public final class SinkQueue {
         this.session = session;
     }
 
-    /** Has the task run once, when there may be more to read; in place of an earlier one. */
+    /** Runs the task once, when there may be more to read. Replaces an earlier task. */
     public void whenWoken(Runnable task) {
         reader = task;
     }

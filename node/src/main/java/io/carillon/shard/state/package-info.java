@@ -1,4 +1,4 @@
-/** The state in memory that all parts of a shard's leadership share. */
+/** The in-memory state that all components of a shard's leadership share. */
 @NullMarked
 package io.carillon.shard.state;
 

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The messages that several queues of a shard refer to: stored once, in blocks of what came in one
- * turn, with a count of the chunks that refer to each.
+ * The messages that several queues of a shard refer to. They are stored once, in one block per
+ * turn, and each block has a count of the chunks that refer to it.
  */
 final class Blocks {
     /** Every so many blocks the number is stored, where the search for the last block may stop. */
@@ -22,7 +22,10 @@ final class Blocks {
 
     private static final int COUNTS_CACHED = 16_384;
 
-    /** Blocks that were read last: the queues of a topic's sessions share them. */
+    /**
+     * The most recently read blocks are cached, because the queues of a topic's subscribers share
+     * them.
+     */
     private static final int BLOCKS_CACHED = 16;
 
     private final StoreView store;
@@ -31,7 +34,7 @@ final class Blocks {
     private final long readBytesMax;
     private long readBytes;
 
-    /** The counts that this turn changed. */
+    /** The reference counts that changed in this turn. */
     private final Map<Long, Integer> changed = new LinkedHashMap<>();
 
     private List<Message> open = new ArrayList<>();
@@ -43,7 +46,7 @@ final class Blocks {
         this.number = behindLast(shard);
     }
 
-    /** Puts a message into the open block; returns its number there, from 1. */
+    /** Adds a message to the open block, and returns its number there, from 1. */
     int add(Message message) {
         open.add(message);
         return open.size();
@@ -54,7 +57,7 @@ final class Blocks {
         return number;
     }
 
-    /** The messages of the open block, which so many chunks refer to; the next one begins. */
+    /** Closes the open block with that many references, and returns its messages. */
     List<Message> take(int references) {
         List<Message> taken = open;
         open = new ArrayList<>();
@@ -78,7 +81,7 @@ final class Blocks {
         changed.put(block, count);
     }
 
-    /** A chunk that refers to the block is gone. The block's own record is written by now. */
+    /** Releases a deleted chunk's reference. The block's own record must be written by now. */
     void release(long block) {
         Integer known = counts.get(block);
         int left = (known == null ? readCount(block) : known) - 1;
@@ -148,7 +151,7 @@ final class Blocks {
         }
     }
 
-    /** What was used last stays, so many. */
+    /** Creates an LRU cache with that many entries. */
     private static <V> Map<Long, V> cache(int max) {
         return new LinkedHashMap<>(16, 0.75f, true) {
             private static final long serialVersionUID = 1L;

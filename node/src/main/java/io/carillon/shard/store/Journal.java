@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The shard's end of its log: appends records, and runs what waits for them in order once they are
- * durable. On the shard's loop.
+ * The shard's interface to its log. It appends records, and runs the tasks that wait for them, in
+ * order, once they are durable. Used on the shard's loop.
  */
 public final class Journal {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
@@ -46,7 +46,7 @@ public final class Journal {
     private final Loop loop;
     private final InstantSource clock;
 
-    /** The parts that have something for the turn's record. */
+    /** The components that have changes for the turn's record. */
     private final List<Supplier<ShardRecord>> gathering = new ArrayList<>(2);
 
     private final Map<Object, ShardRecord> piggybacked = new LinkedHashMap<>();
@@ -65,7 +65,7 @@ public final class Journal {
 
     private final long epochNumber;
 
-    /** Null once nothing is taken any more. Read by any thread. */
+    /** Null once no more records are accepted. Read on any thread. */
     private volatile @Nullable Epoch epoch;
 
     private boolean paused;
@@ -76,19 +76,19 @@ public final class Journal {
     /** The last record that was written without starting its commit. */
     private long sharingCommit;
 
-    /** The record that is timed, and since when; 0 if none is. */
+    /** The record whose commit is being timed, or 0, and its start time. */
     private long timedRecord;
 
     private long timedNanos;
 
-    /** Waits until a number of records are durable. */
+    /** A task that waits until that many records are durable. */
     private record Waiter(long upTo, Runnable durable, Runnable failed) {}
 
     /**
-     * The journal of one leadership.
+     * Creates the journal of one leadership.
      *
-     * @param clustered true if what this node can't store another one may
-     * @param commits told how long records take to become durable
+     * @param clustered true if another node may store what this one can't
+     * @param commits records how long commits take
      */
     public Journal(
             ShardId shard,
@@ -113,10 +113,10 @@ public final class Journal {
     }
 
     /**
-     * Something is gathered for a record that is appended when the turn ends, or before the next
-     * other record: in the order in which all would have been appended at once.
+     * Registers a contribution to a record that is appended at the end of the turn, or before the
+     * next other record. The order is thus the same as if each change had been appended at once.
      *
-     * @param part asked once for what it has by then; the same object at each call
+     * @param part called once for its changes; pass the same object each time
      */
     public void gather(Supplier<ShardRecord> part) {
         if (!gathering.contains(part)) {
@@ -233,22 +233,23 @@ public final class Journal {
         try {
             seal();
         } catch (ShardStopped e) {
-            // Who waits for it has been told.
+            // The waiting tasks have been failed.
             LOG.debug("{}: cannot append a batch to the log", shard, e);
         }
     }
 
     /**
-     * Appends what was gathered.
+     * Appends the gathered changes.
      *
-     * @throws ShardStopped if the log doesn't take it; who waits for it is told
+     * @throws ShardStopped if the log refuses them; the waiting tasks are failed
      */
     public void seal() {
         if (gathering.isEmpty()) {
             return;
         }
         deferred = 0;
-        // What the parts wait for meanwhile is this record.
+        // Clear the list only afterwards, so that a part that waits meanwhile waits for this
+        // record.
         ShardRecord record =
                 gathering.size() == 1
                         ? gathering.getFirst().get()
@@ -262,7 +263,7 @@ public final class Journal {
         }
     }
 
-    /** What waits for records that were not taken will not come. */
+    /** Fails the tasks that wait for a refused record or a later one. */
     private void failFrom(long record) {
         waiters.addAll(lazyWaiters);
         lazyWaiters.clear();
@@ -271,7 +272,7 @@ public final class Journal {
         failed.forEach(waiter -> waiter.failed().run());
     }
 
-    /** Nothing more becomes durable here, or anywhere: tells all that wait. */
+    /** Stops accepting records, and fails all waiting tasks. */
     public void stop() {
         epoch = null;
         waiters.addAll(lazyWaiters);
@@ -281,7 +282,7 @@ public final class Journal {
         failed.forEach(waiter -> waiter.failed().run());
     }
 
-    /** Nothing more becomes durable here; another node leads. Tells all that wait. */
+    /** Like {@link #stop}, but another node leads and can store what this one did not. */
     public void lose() {
         lost = true;
         stop();
@@ -311,10 +312,12 @@ public final class Journal {
         }
     }
 
-    /** No records are taken for a while, and another node may lead then. What was taken goes on. */
+    /**
+     * Refuses new records for a leadership transfer. Records already accepted are still committed.
+     */
     public void pause() {
         commitPiggybacked();
-        sealAtTurnEnd(); // what was begun is taken still
+        sealAtTurnEnd(); // changes already gathered are still appended
         paused = true;
         lost = true;
     }
@@ -324,7 +327,7 @@ public final class Journal {
         lost = false;
     }
 
-    /** True while commands are to be sent to the next leader. */
+    /** Returns true while commands should be redirected to the next leader. */
     public boolean isPaused() {
         return paused;
     }
@@ -341,25 +344,28 @@ public final class Journal {
                 : (leads() ? Reason.OVERLOADED : Reason.UNAVAILABLE).because(refusal());
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     public boolean leads() {
         return epoch != null;
     }
 
-    /** True if records are taken, unless too much waits: for what goes on by itself. */
+    /**
+     * Returns true if this node leads and is not paused, even if the log is full. For work that is
+     * already in progress.
+     */
     public boolean isOpen() {
         return leads() && !paused;
     }
 
-    /** True if records are taken: to be asked before a command changes anything. */
+    /** Returns true if records are accepted. Check it before a command changes anything. */
     public boolean takesMore() {
         return isOpen() && !log.full();
     }
 
     /**
-     * Lets a command begin that appends.
+     * Call before a command that appends.
      *
-     * @throws ShardStopped if no more is taken
+     * @throws ShardStopped if no records are accepted
      */
     public void requireRoom() {
         if (!takesMore()) {
@@ -367,7 +373,7 @@ public final class Journal {
         }
     }
 
-    /** Why no more is taken, for people. */
+    /** Explains why no records are accepted. */
     public String refusal() {
         if (paused) {
             return "the shard's leadership is being transferred";
@@ -375,7 +381,9 @@ public final class Journal {
         return leads() ? "too many writes are pending; try again later" : ShardStopped.UNAVAILABLE;
     }
 
-    /** Below all attachment numbers of this epoch and above those of earlier ones. */
+    /**
+     * Returns a number below all attachment numbers of this epoch, and above those of earlier ones.
+     */
     public long firstAttachment() {
         return epochNumber << 28;
     }
@@ -388,7 +396,7 @@ public final class Journal {
     /**
      * Appends a record.
      *
-     * @throws ShardStopped if the log doesn't take it
+     * @throws ShardStopped if the log refuses it
      */
     public void append(ShardRecord record) {
         seal();
@@ -411,7 +419,7 @@ public final class Journal {
                 timedNanos = System.nanoTime();
             }
         } catch (AppendRefused e) {
-            // A node whose store has failed does not lead for long.
+            // A node whose store has failed soon loses the leadership too.
             if (clustered && e.reason() != AppendRefused.Reason.BUSY) {
                 lost = true;
             }
@@ -424,10 +432,7 @@ public final class Journal {
         }
     }
 
-    /**
-     * Runs the one once all that was appended so far is durable, or the other if it can't become
-     * so.
-     */
+    /** Runs the first task once all records so far are durable, or the second if they fail. */
     public void whenDurable(Runnable durable, Runnable failed) {
         if (!isBehind()) {
             durable.run();
@@ -446,7 +451,10 @@ public final class Journal {
         whenDurable(durable, () -> {});
     }
 
-    /** True if something appended is not durable yet, or was just now and others hear it first. */
+    /**
+     * Returns true if a record is not durable yet, or earlier tasks that waited for one have not
+     * run yet.
+     */
     public boolean isBehind() {
         return newest() != committed || !waiters.isEmpty();
     }
@@ -462,7 +470,7 @@ public final class Journal {
         }
     }
 
-    /** The number of the last record, also of one that is not appended yet. */
+    /** Returns the number of the last record, counting one that is still being gathered. */
     public long newest() {
         return gathering.isEmpty() ? appended : appended + 1;
     }
@@ -486,7 +494,7 @@ public final class Journal {
         }
     }
 
-    /** Makes what was appended readable. */
+    /** Makes the records so far visible to reads. */
     public void flush() {
         seal();
         log.flush(shard);

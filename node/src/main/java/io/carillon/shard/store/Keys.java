@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of a shard's rows. Each begins with the shard's number in 16 bits, which for sessions is
- * the upper part of their number: the state of a shard is one range of keys in each space.
+ * The keys of a shard's rows. Each starts with the 16-bit shard number, which is also the upper
+ * part of a session's number. So a shard's state is one key range in each space.
  */
 public final class Keys {
     private static final int COUNT_BITS = 48;
@@ -24,7 +24,7 @@ public final class Keys {
         return (int) (number >>> COUNT_BITS);
     }
 
-    /** The first number behind those of a shard. */
+    /** Returns the first number after those of a shard. */
     static long behind(int shard) {
         return number(shard + 1, 0);
     }
@@ -93,7 +93,7 @@ public final class Keys {
         return ByteBuffer.wrap(key).getLong();
     }
 
-    /** The place in the queue that a key ends with. */
+    /** Returns the queue position with which a key ends. */
     public static long placeOf(byte[] key) {
         return ByteBuffer.wrap(key).getLong(8);
     }

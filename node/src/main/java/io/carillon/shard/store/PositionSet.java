@@ -3,11 +3,14 @@ package io.carillon.shard.store;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A set of places of a queue, kept as ranges: they come and go nearly in order. */
+/**
+ * A set of queue positions. It stores ranges, because positions are added and removed nearly in
+ * order.
+ */
 final class PositionSet {
     private final TreeMap<Long, Long> ends = new TreeMap<>();
 
-    /** Takes back what {@link #ranges} gave. */
+    /** Restores a set from the output of {@link #ranges}. */
     static PositionSet of(long[] ranges) {
         PositionSet places = new PositionSet();
         for (int i = 0; i < ranges.length; i += 2) {
@@ -58,7 +61,10 @@ final class PositionSet {
         }
     }
 
-    /** Takes out the range that begins there, if one does; returns its end, or the place itself. */
+    /**
+     * Removes the range that starts at this position and returns its end. Returns the position
+     * itself if there is none.
+     */
     long takeFrom(long place) {
         if (ends.isEmpty()) {
             return place;
@@ -67,7 +73,7 @@ final class PositionSet {
         return end == null ? place : end;
     }
 
-    /** How many there are from one place up to but without another. */
+    /** Counts the positions from {@code from} (inclusive) to {@code to} (exclusive). */
     int count(long from, long to) {
         if (ends.isEmpty()) {
             return 0;
@@ -98,12 +104,12 @@ final class PositionSet {
         return ends.lastKey();
     }
 
-    /** The place behind the last one, or 0. */
+    /** Returns the position after the last one, or 0 if the set is empty. */
     long end() {
         return ends.isEmpty() ? 0 : ends.lastEntry().getValue();
     }
 
-    /** The first place of each range and the one behind its last, upwards. */
+    /** Returns the start (inclusive) and end (exclusive) of each range, in ascending order. */
     long[] ranges() {
         long[] ranges = new long[2 * ends.size()];
         int at = 0;

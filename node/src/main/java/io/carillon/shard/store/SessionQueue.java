@@ -15,16 +15,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of one session's queue that a shard holds in memory: entries of this turn, which places
- * are done with, and, while a client is there, how much is left of the chunks it is working on.
+ * The in-memory part of a session's stored queue: this turn's entries, the finished positions and,
+ * while a client is attached, the number of unfinished entries in each chunk in use.
  */
 final class SessionQueue {
-    /** Beyond that a chunk is looked up again when an entry of it is done with. */
+    /** Beyond this many, a chunk is looked up again when one of its entries is finished. */
     private static final int CHUNKS_MAX = 1_024;
 
     private static final int[] NO_NUMBERS = {};
 
-    /** A chunk of which not all entries are done with. */
+    /** A chunk with unfinished entries. */
     static final class Open {
         private final long end;
         private final long block;
@@ -36,7 +36,7 @@ final class SessionQueue {
             this.left = left;
         }
 
-        /** The block that has messages of it, or 0. */
+        /** Returns the block that holds some of its messages, or 0. */
         long block() {
             return block;
         }
@@ -54,16 +54,18 @@ final class SessionQueue {
     private long head;
     private boolean advanced;
 
-    /** True while it stands in the list of what this turn changes. */
+    /** Whether it is in the list of queues that this turn has changed. */
     boolean changed;
 
     /** For the next chunk. */
     Bypass bypass = Bypass.CLOSED;
 
-    /** Where a page that was read ended with its chunk: the next chunk begins there. */
+    /** If the last page ended with a whole chunk, the position at which the next chunk starts. */
     long boundary = -1;
 
-    /** The number of the last record that has entries of it, and the first place in such ones. */
+    /**
+     * The last record with entries of this queue, and the first position that is not readable yet.
+     */
     long lastRecord;
 
     long unreadableFrom;
@@ -82,12 +84,12 @@ final class SessionQueue {
         this.released = PositionSet.of(state.released());
     }
 
-    /** All places below are done with. */
+    /** All positions below this are finished. */
     long head() {
         return head;
     }
 
-    /** The place behind the last one that is done with. */
+    /** Returns the position after the last finished one. */
     long doneEnd() {
         return Math.max(head, beyond.end());
     }
@@ -120,7 +122,7 @@ final class SessionQueue {
         return released.contains(seq);
     }
 
-    /** How many of these places are not done with. */
+    /** Counts the unfinished positions in a range. */
     int left(long from, long to) {
         long first = Math.max(from, head);
         return first >= to ? 0 : (int) (to - first) - beyond.count(first, to);
@@ -130,13 +132,16 @@ final class SessionQueue {
         attached = true;
     }
 
-    /** The client is gone: chunks are looked up again when they are needed. */
+    /** Frees the chunks of a detached client. They are looked up again on demand. */
     void detach() {
         attached = false;
         chunks.clear();
     }
 
-    /** Adds an entry whose message has that number in the open block, or 0. */
+    /**
+     * Adds an entry. {@code number} is that of its message in the open block, or 0 if the entry
+     * holds the message.
+     */
     void add(Queued queued, int number) {
         if (added.size() == numbers.length) {
             numbers = Arrays.copyOf(numbers, Math.max(1, 2 * numbers.length));
@@ -150,7 +155,10 @@ final class SessionQueue {
         return added.size();
     }
 
-    /** The chunk that this turn added, or null if there is none, or nothing left of it. */
+    /**
+     * Returns the chunk of this turn's entries, or null if there are none or all are already
+     * finished.
+     */
     @Nullable Chunk take(long block) {
         if (added.isEmpty()) {
             return null;
@@ -174,7 +182,7 @@ final class SessionQueue {
         return chunk;
     }
 
-    /** A chunk is being read. */
+    /** Remembers a chunk that is being read. */
     void reads(long first, ChunkHead chunk) {
         if (attached && !chunks.containsKey(first)) {
             learn(first, chunk);
@@ -184,21 +192,21 @@ final class SessionQueue {
         }
     }
 
-    /** True if an entry is of this turn: it has no chunk yet. */
+    /** Returns true if the entry was added in this turn, and so has no chunk yet. */
     boolean isAdded(long seq) {
         return !added.isEmpty() && seq >= added.getFirst().seq();
     }
 
-    /** True if the chunk of a place is known. */
+    /** Returns true if the position's chunk is in memory. */
     boolean knows(long seq) {
         Map.Entry<Long, Open> chunk = chunks.floorEntry(seq);
         return chunk != null && seq < chunk.getValue().end;
     }
 
     /**
-     * A place is done with whose chunk is known, if it has one yet.
+     * Finishes a position. Its chunk, if it has one yet, must be in memory.
      *
-     * @return the chunk if nothing is left of it
+     * @return the chunk if all its entries are now finished, or else null
      */
     @Nullable Open done(long seq) {
         if (isDone(seq)) {
@@ -220,7 +228,7 @@ final class SessionQueue {
         return chunk.getValue();
     }
 
-    /** A chunk is looked up for one of its places. */
+    /** Remembers a chunk that was looked up. */
     void learn(long first, ChunkHead chunk) {
         long end = first + chunk.count();
         chunks.put(first, new Open(end, chunk.block(), left(first, end)));
@@ -245,7 +253,7 @@ final class SessionQueue {
         advanced = true;
     }
 
-    /** How far it is, if that has changed in this turn. */
+    /** Returns the queue's progress if it has changed in this turn, or else null. */
     @Nullable Advance takeAdvance() {
         if (!advanced) {
             return null;

@@ -1,7 +1,8 @@
 package io.carillon.shard.store;
 
 /**
- * The shard can't change its state: its store has failed, or another node leads it. No stack trace.
+ * Thrown if the shard can't change its state, for example because its store has failed or another
+ * node leads it. Has no stack trace.
  */
 public final class ShardStopped extends RuntimeException {
     /** All that a client is told about a failure inside the broker. */

@@ -16,16 +16,16 @@ public final class Spaces {
     /** Session number, filter → subscription row. */
     public static final Space SUBSCRIPTIONS = new Space("subscriptions");
 
-    /** Session number, first place → entries that came together. */
+    /** Session number, first position → a chunk of entries that were added together. */
     public static final Space QUEUES = new Space("queues");
 
-    /** Session number → how far it is done with its queue. */
+    /** Session number → its progress through its queue. */
     public static final Space QUEUE_STATES = new Space("queue-states");
 
     /** Shard, block number → messages that several queues refer to. */
     public static final Space MESSAGES = new Space("messages");
 
-    /** Shard, block number → how many rows of queues refer to it. */
+    /** Shard, block number → the number of chunks that refer to it. */
     public static final Space REFERENCES = new Space("references");
 
     /**
@@ -35,8 +35,8 @@ public final class Spaces {
     public static final Space INBOUND = new Space("inbound");
 
     /**
-     * Shard, session number, shared filter or nothing → the newest of its QoS 2 messages that came
-     * here that way.
+     * Shard, publisher's session number, optional shared filter → the newest sequence numbers
+     * received by that route.
      */
     public static final Space ORIGINS = new Space("origins");
 
@@ -59,7 +59,7 @@ public final class Spaces {
                 && !hasRows(store, RetainedMessages.SPACE);
     }
 
-    /** Deletes all state; no shard may be open. */
+    /** Deletes all state. No shard may be open. */
     public static void clear(Store store) {
         try (Batch batch = store.newBatch()) {
             all().stream()
@@ -77,7 +77,7 @@ public final class Spaces {
         }
     }
 
-    /** All of them, those of retained messages included. */
+    /** Returns all spaces, including those of retained messages. */
     public static List<Space> all() {
         return List.of(
                 SESSIONS,

@@ -27,7 +27,7 @@ import io.carillon.retain.RetainedMessages;
 import io.carillon.storage.Batch;
 import java.util.List;
 
-/** Turns a record into the rows that it changes: nothing is read, nothing is decided here. */
+/** Turns a record into row changes. It reads nothing and makes no decisions. */
 public final class StateWriter {
     private final int shard;
 

@@ -109,7 +109,7 @@ final class Partitions {
         return new Partition(shard, new Checkpoint(id), offsetFloor, this::gather);
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     List<PartitionStats> stats() {
         return loaded.values().stream().flatMap(each -> Stream.ofNullable(each.stats())).toList();
     }

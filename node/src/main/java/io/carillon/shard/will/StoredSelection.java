@@ -26,7 +26,7 @@ public record StoredSelection(ShardContext shard) {
     private static final int KEYS = 65_536;
     private static final long WILL = 1;
 
-    /** Tells these numbers from those of messages that the session received. */
+    /** Distinguishes these numbers from those of messages that the session received. */
     private static final long LEFT = 1L << 62;
 
     /** With {@link #LEFT}: the lower bits are the source of an attempt, not the entry's number. */
@@ -125,7 +125,7 @@ public record StoredSelection(ShardContext shard) {
                 : null;
     }
 
-    /** Not 0, which is taken. */
+    /** Never 0, which is reserved for the last sequence number. */
     private static int key(long number) {
         return 1 + (int) (number % (KEYS - 1));
     }

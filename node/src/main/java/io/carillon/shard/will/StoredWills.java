@@ -9,17 +9,17 @@ import io.carillon.shard.store.Spaces;
 import io.carillon.storage.StorageException;
 
 /**
- * Wills that only the store has: those of clients that are away, and large ones. A leader keeps in
- * memory when each is due, and reads it then. On the shard's loop.
+ * Reads the wills that are kept only in the store: those of offline clients, and large ones. A
+ * leader keeps in memory only when each is due. Used on the shard's loop.
  */
 public final class StoredWills {
-    /** A larger one is left to the store while its client is connected, too. */
+    /** A larger will is kept only in the store even while its client is connected. */
     public static final int HELD_BYTES_MAX = 1_024;
 
     private StoredWills() {}
 
     /**
-     * The row with its will, as it is to be published or written again.
+     * Returns the row with its will, for publishing or rewriting it.
      *
      * @throws StorageException if the store can't be read
      */
@@ -41,7 +41,9 @@ public final class StoredWills {
         return row.withWill(will);
     }
 
-    /** What stays in memory of a row that was just written, while its client is connected. */
+    /**
+     * Returns the part of a newly written row that stays in memory while its client is connected.
+     */
     public static SessionRow connected(SessionRow row) {
         return row.willBytes() > HELD_BYTES_MAX ? row.leavingWill() : row;
     }
