@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The clients that are connected to this node, for operators. */
+/** Admin access to the clients that are connected to this node. */
 @AnyThread
 public final class ConnectionAdmin {
     private final OpenConnections open;
@@ -34,7 +34,7 @@ public final class ConnectionAdmin {
         this.open = open;
     }
 
-    /** Hands over who is connected, in no order; no event loop hears of it. */
+    /** Visits the connected clients in no particular order, without involving an event loop. */
     public void forEach(Consumer<Identity> action) {
         open.forEachClient(each -> action.accept(each.identity()));
     }
@@ -48,10 +48,10 @@ public final class ConnectionAdmin {
     }
 
     /**
-     * What is known of these clients' connections, without those that aren't here. Takes each event
-     * loop for a moment: so many are asked for in parts.
+     * Describes the connections of those of these clients that are connected here. It occupies each
+     * event loop briefly, so request large numbers in batches.
      *
-     * @param subscriptions which to tell
+     * @param subscriptions selects the subscriptions to include
      */
     public CompletableFuture<List<ConnectionInfo>> describe(
             List<String> clientIds, Predicate<Subscription> subscriptions) {
@@ -82,7 +82,7 @@ public final class ConnectionAdmin {
                     () -> clients.stream().map(each -> each.describe(subscriptions)).toList(),
                     deliveryLoop.loop());
         } catch (RejectedExecutionException _) {
-            return CompletableFuture.completedFuture(List.of()); // the node stops
+            return CompletableFuture.completedFuture(List.of()); // the node is stopping
         }
     }
 
@@ -93,9 +93,10 @@ public final class ConnectionAdmin {
     }
 
     /**
-     * Tells how the connection of a client stands; null if it has none here.
+     * Describes how a client's connection would treat a message. Completes with null if the client
+     * is not connected here.
      *
-     * @param like the message that somebody asks about, to the client or of it
+     * @param like a message to or from the client
      */
     public CompletableFuture<@Nullable ConnectionState> state(String clientId, Publish like) {
         ConnectedStage client = open.client(clientId);
@@ -109,7 +110,7 @@ public final class ConnectionAdmin {
         return open.denials().entries();
     }
 
-    /** Why the last connection of a client is gone; null if it has not had one here lately. */
+    /** Returns why the client's last connection ended, or null if it had none here recently. */
     public DisconnectHistory.@Nullable Ending lastEnding(String clientId) {
         return open.disconnectHistory().of(clientId);
     }
@@ -130,9 +131,9 @@ public final class ConnectionAdmin {
     }
 
     /**
-     * Ends a client's connection soon, and tells it why if it can be told.
+     * Closes a client's connection asynchronously, sending the cause if its protocol allows.
      *
-     * @return false if it is not connected here
+     * @return false if the client is not connected here
      */
     public boolean disconnect(String clientId, String cause) {
         ConnectedStage client = open.client(clientId);

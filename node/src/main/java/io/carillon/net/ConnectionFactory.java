@@ -17,7 +17,7 @@ import java.security.SecureRandom;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** Makes the connections of all listeners and knows those that are open. */
+/** Creates the connections of all listeners, and tracks the open ones. */
 @AnyThread
 public final class ConnectionFactory {
     private final Broker broker;
@@ -48,8 +48,8 @@ public final class ConnectionFactory {
     }
 
     /**
-     * Makes connections of the broker's own parts, under limits and rights of their own; operators
-     * see them among the others.
+     * Returns a factory for the broker's internal connections, with their own limits and
+     * permissions. Operators see them among the other connections.
      */
     public ConnectionFactory ofOwn(
             ClientLimits limits, DecoderLimits decoderLimits, Access access) {
@@ -71,8 +71,8 @@ public final class ConnectionFactory {
     }
 
     /**
-     * The handler of a new channel, to be added last to its pipeline: it reads and writes MQTT's
-     * bytes in {@code ByteBuf}s.
+     * Creates the handler for a new channel. It must be last in the pipeline, and reads and writes
+     * MQTT bytes as {@code ByteBuf}s.
      */
     public ConnectionHandler newConnection(ListenerInfo listener) {
         return new ConnectionHandler(broker, listener, open);
@@ -83,7 +83,7 @@ public final class ConnectionFactory {
         return broker.admission();
     }
 
-    /** The clients that are connected, for operators. */
+    /** Returns admin access to the connected clients. */
     public ConnectionAdmin admin() {
         return new ConnectionAdmin(open);
     }
@@ -98,12 +98,12 @@ public final class ConnectionFactory {
         return open.stalled().evictOne();
     }
 
-    /** Connections that are open, accepted or not. */
+    /** Returns the number of open connections, including those not accepted yet. */
     public int openConnections() {
         return open.all().size();
     }
 
-    /** Ends the connections of clients that would not be let in any more. */
+    /** Disconnects the clients that would no longer be accepted. */
     public void review() {
         open.forEachClient(ConnectedStage::review);
     }
@@ -122,10 +122,10 @@ public final class ConnectionFactory {
     }
 
     /**
-     * Ends connections, with that reason where the client can be told.
+     * Closes connections, sending the reason where the protocol allows.
      *
-     * @param max how many at most: whoever drains a node paces it
-     * @return how many were told to end; 0 when none is left
+     * @param max the most to close, so that the caller can pace a drain
+     * @return how many were asked to close; 0 when none is left
      */
     public int close(int max, ReasonCode reason, String cause) {
         int count = 0;

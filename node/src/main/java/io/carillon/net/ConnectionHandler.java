@@ -19,8 +19,8 @@ import io.netty.channel.EventLoop;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's connection as Netty sees it: hands what happens to the channel to a {@link
- * ClientConnection}, once the channel is up.
+ * The Netty handler of a client's connection. Once the channel is active, it forwards its events to
+ * a {@link ClientConnection}.
  */
 @OnEventLoop
 public final class ConnectionHandler extends ChannelInboundHandlerAdapter {
@@ -37,7 +37,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        // Behind a WebSocket handshake the channel is active long since.
+        // After a WebSocket handshake, the channel is already active.
         if (context.channel().isActive()) {
             open(context);
         }

@@ -29,7 +29,7 @@ final class PausedPublishers {
         this.loop = loop;
     }
 
-    /** Shuts the gate for as long as the congestion lasts. */
+    /** Closes the gate for as long as the congestion lasts. */
     void pause(ReadGate gate, BooleanSupplier congested) {
         if (gate.isShutFor(ReadGate.Reason.BACK_PRESSURE)) {
             return;

@@ -13,13 +13,16 @@ public final class ReadGate {
     public enum Reason {
         /** The client is being authenticated or attached. */
         CONNECTING(1),
-        /** Targets of what the client publishes cannot follow. */
+        /** The receivers of the client's messages can't keep up. */
         BACK_PRESSURE(2),
-        /** The client has more unacknowledged messages than we hold. */
+        /** The client has reached the limit of unacknowledged messages. */
         ACKNOWLEDGEMENTS(4),
-        /** Much waits for other nodes: SUBSCRIBEs, or what a session elsewhere has not answered. */
+        /**
+         * Many requests are waiting for other nodes: SUBSCRIBEs, or packets that a remote session
+         * has not answered.
+         */
         SUBSCRIBING(8),
-        /** The client publishes more than it may. */
+        /** The client exceeds its publish rate limit. */
         PUBLISH_RATE(16),
         /** Deliveries go first, and the client waits for its turn to publish. */
         PACING(32),
@@ -44,7 +47,10 @@ public final class ReadGate {
     private @Nullable Cause cause;
     private long slowedNanos;
 
-    /** A gate that is open; {@code reopened} handles what was read and waits. */
+    /**
+     * Creates an open gate. {@code reopened} handles the packets that were read while it was
+     * closed.
+     */
     public ReadGate(Channel channel, Runnable reopened) {
         this.channel = channel;
         this.reopened = reopened;
@@ -77,21 +83,21 @@ public final class ReadGate {
         return paused || millis <= Cause.RECENT_MILLIS ? cause : null;
     }
 
-    /** The next packet has to wait, and reading stops. */
+    /** Holds the next packet, and stops reading. */
     public void close(Reason reason) {
         shutBriefly(reason);
         stopReading();
     }
 
     /**
-     * The next packet has to wait. Reading stops only once something comes meanwhile: the client
-     * waits too, most likely, and stopping and starting are a system call each.
+     * Holds the next packet, but keeps reading until more bytes arrive. The client is probably
+     * waiting too, and stopping and resuming each cost a system call.
      */
     public void shutBriefly(Reason reason) {
         reasons |= reason.bit;
     }
 
-    /** Bytes wait behind the gate: more of them should not be read. */
+    /** Stops reading, because bytes are already waiting at the gate. */
     public void stopReading() {
         readAhead(false);
     }

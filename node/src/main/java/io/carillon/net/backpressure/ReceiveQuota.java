@@ -13,9 +13,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the QoS 1 and 2 messages that a client may still send before we answer. 5.0 clients know
- * the number and break the protocol beyond it [MQTT-3.3.4-7]; with others we stop reading until
- * there is room.
+ * Limits the client's unacknowledged QoS 1 and 2 messages. An MQTT 5.0 client is told the limit,
+ * and exceeding it is a protocol error [MQTT-3.3.4-7]. For other clients, reading pauses at the
+ * limit.
  */
 @OnEventLoop
 public final class ReceiveQuota {
@@ -39,9 +39,9 @@ public final class ReceiveQuota {
     }
 
     /**
-     * A message has come.
+     * Counts a received message.
      *
-     * @throws ProtocolViolation if it is one too many
+     * @throws ProtocolViolation if it exceeds the announced limit
      */
     public void take() {
         if (announced && unfinished >= receiveMaximum) {
@@ -71,7 +71,7 @@ public final class ReceiveQuota {
         }
     }
 
-    /** A packet leaves for the client; it may finish a message. */
+    /** Called for a packet to the client, which may complete one of its messages. */
     public void sent(Packet packet) {
         if (unfinished > 0 && finishes(packet)) {
             unfinished--;
@@ -91,8 +91,8 @@ public final class ReceiveQuota {
     }
 
     /**
-     * In 5.0 a QoS 2 message is unfinished until PUBCOMP. Without announcement it counts until
-     * PUBREC: the client's PUBREL must be read for it to go on.
+     * In MQTT 5.0, a QoS 2 message counts until PUBCOMP. If the limit was not announced, it counts
+     * only until PUBREC, because reading must continue for the client's PUBREL.
      */
     private boolean finishes(Packet packet) {
         return switch (packet) {

@@ -1,43 +1,42 @@
 /**
- * The gateway for MQTT-SN 1.2: clients that speak by datagrams, each an ordinary client of the
- * broker.
+ * The MQTT-SN 1.2 gateway, which makes each datagram client an ordinary client of the broker.
  *
  * <h2>How it works</h2>
  *
  * <pre>
- * datagram ─▶ SnGateway ─▶ SnClient ─ Requests ───▶ Link ─▶ net.Connection, as behind a socket
+ * datagram ─▶ SnGateway ─▶ SnClient ─ Requests ───▶ Link ─▶ ClientConnection, as behind a socket
  * datagram ◀─ SnGateway ◀─ SnClient ◀─ Deliveries ◀─ Link ◀─
  * </pre>
  *
  * <ul>
- *   <li>{@code Link} is a channel in memory. At its other end stands the same {@code Connection}
- *       that serves sockets. So log-in, access rules, sessions, takeover, wills, retained messages,
- *       shared subscriptions, the cluster, limits, numbers and traces are the broker's own, and
- *       nothing of them is here.
- *   <li>{@code Uplink} opens a client's links, one after the other: the broker learns of another
- *       will with a connection only. A link by which a client goes on is none of a newcomer: the
- *       broker lets it in even where it refuses others.
- *   <li>{@code SnClient} is the state machine of a client, {@code TopicTable} its topic ids, and
- *       {@code WillDialogue} what it says of its will.
- *   <li>{@code Requests} are what the client waits for, {@code Deliveries} what the broker has for
- *       it: one after the other, sent again until it is answered.
+ *   <li>{@code Link} is an in-memory channel to the same {@code ClientConnection} that serves
+ *       sockets. So authentication, ACLs, sessions, takeover, wills, retained messages, shared
+ *       subscriptions, clustering, limits, metrics and traces are the broker's, and none is
+ *       implemented here.
+ *   <li>{@code Uplink} opens a client's successive links, because the broker accepts a new will
+ *       only in a CONNECT. The broker accepts such a continuing link even while it refuses new
+ *       clients.
+ *   <li>{@code SnClient} is a client's state machine, {@code TopicTable} holds its topic IDs, and
+ *       {@code WillDialogue} collects its will.
+ *   <li>{@code Requests} handles the client's requests. {@code Deliveries} sends the broker's
+ *       messages one at a time, retransmitting each until it is acknowledged.
  *   <li>All of a listener's clients live on the event loop of its socket.
  * </ul>
  *
  * <h2>Sleeping clients</h2>
  *
- * A client that sleeps stays connected on the broker's side and acknowledges nothing. So no more
- * than a window of messages is here; the rest waits in the session's queue, on disk if the session
- * is durable. A will is made to wait as long as the client may sleep, so that it does not go out
- * because the node is started anew meanwhile.
+ * A sleeping client stays connected to the broker, and acknowledges nothing. So the gateway holds
+ * at most a window of messages; the rest wait in the session's queue, on disk if the session is
+ * durable. The will is delayed for as long as the client may sleep, so that a restart of the node
+ * does not publish it.
  *
- * <h2>Bounds</h2>
+ * <h2>Limits</h2>
  *
  * <ul>
- *   <li>A client is known from its CONNECT on, and counts as a connection. To anybody else an
- *       answer is no longer than the question, and there is none to an answer.
- *   <li>Messages of QoS 0 that a client cannot take yet have a limit in bytes; the oldest go.
- *   <li>What the system's socket does not take is dropped, as the network would.
+ *   <li>A client counts as a connection from its CONNECT on. An unconnected sender never gets a
+ *       response that is longer than its request, and a response is never answered.
+ *   <li>QoS 0 messages that a client cannot receive yet have a byte limit; the oldest are dropped.
+ *   <li>A datagram that the socket does not accept is dropped, as the network might drop it.
  * </ul>
  */
 @NullMarked
