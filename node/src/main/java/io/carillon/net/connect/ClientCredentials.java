@@ -156,8 +156,8 @@ final class ClientCredentials {
     }
 
     /**
-     * Not "not authorized", which says that asking again is of no use: with a new proof the client
-     * is welcome. Source: MQTT 5.0, 3.14.2.1, 0xA0.
+     * Closes with 0xA0 rather than "not authorized", which would tell the client that a retry is
+     * futile. It may reconnect with new credentials. Source: MQTT 5.0, 3.14.2.1.
      */
     private void proofExpired() {
         connection.count(NetCount.PROOFS_EXPIRED);

@@ -9,7 +9,7 @@ import io.carillon.net.connection.ListenerInfo;
 import io.carillon.session.ProtocolViolation;
 import io.carillon.shard.api.QueueKind;
 
-/** Checks a CONNECT before it is known who sent it. */
+/** The checks of a CONNECT that precede authentication. */
 final class ConnectChecks {
 
     private ConnectChecks() {}

@@ -49,9 +49,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a client in: CONNECT, authentication, attachment, CONNACK. Reading pauses while we are the
- * ones to act; so what the client sends in advance waits, and is never handled if the client is
- * refused [MQTT-3.1.4-6] [MQTT3-3.1.4-5].
+ * Accepts a client: CONNECT, authentication, attachment and CONNACK. Reading pauses while the
+ * broker is working on these. So packets that the client sends early wait, and are never handled if
+ * it is refused [MQTT-3.1.4-6] [MQTT3-3.1.4-5].
  */
 @OnEventLoop
 public final class ConnectFlow extends Timeouts.Entry implements Stage {
@@ -169,7 +169,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
         begun.step(packet.properties().authenticationData(), result -> judgedLater(agreed, result));
     }
 
-    /** The client's answer to a challenge [MQTT-4.12.0-3]. */
+    /** Handles the client's response to a challenge [MQTT-4.12.0-3]. */
     private void auth(Auth packet) {
         NegotiatedOptions agreed = negotiated;
         if (agreed == null
@@ -323,14 +323,14 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                 .authorizeSubscriptions(attached, next);
     }
 
-    /** The shard says that the client is in. */
+    /** Called when the shard has accepted the client. */
     @Override
     public void attached(Attached attached) {
         NegotiatedOptions agreed = Objects.requireNonNull(negotiated);
         Accepted verdict = Objects.requireNonNull(accepted);
         noticeClose();
         if (connection.isClosed()) {
-            // The client never heard of it: its will is not published.
+            // The client never got its CONNACK, so its will is not published.
             broker.sessions()
                     .execute(
                             agreed.clientId(),
@@ -365,7 +365,8 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
         connection.stage(stage);
         open.add(client.id(), stage);
         stage.start();
-        // From now on whoever bans it, or changes its password, finds it here.
+        // From here on, a ban or password change finds the connection. Check for one that came
+        // earlier.
         Refused meanwhile = broker.access().whyExpelled(client.identity());
         if (meanwhile != null) {
             connection.expel(meanwhile.reason(), meanwhile.cause());
@@ -419,7 +420,10 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
         return true;
     }
 
-    /** Accounts that are renamed, or new, are meant to have what the device had. */
+    /**
+     * Logs how to transfer a session, since a renamed or new account is often meant to inherit the
+     * device's.
+     */
     @Override
     public void refused(ReasonCode reason) {
         Identity identity = accepted == null ? null : accepted.identity();
@@ -506,10 +510,10 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                 || broker.limits().refusals().sendsConnack(reason, bridge, v5WithoutId);
     }
 
-    /** Some reasons are for who has been let in [MQTT-3.2.2-8]. */
+    /** Replaces reason codes that are not valid in CONNACK [MQTT-3.2.2-8]. */
     private static ReasonCode inConnack(ReasonCode reason) {
         return switch (reason) {
-            // Before it heard that it was in.
+            // Closed before it got its CONNACK.
             case SESSION_TAKEN_OVER, ADMINISTRATIVE_ACTION -> ReasonCode.UNSPECIFIED_ERROR;
             case SERVER_SHUTTING_DOWN -> ReasonCode.SERVER_UNAVAILABLE;
             default -> reason;

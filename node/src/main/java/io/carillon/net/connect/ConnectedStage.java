@@ -57,7 +57,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Serves a client that was let in, until the connection ends. */
+/** Serves an accepted client until its connection ends. */
 @OnEventLoop
 public final class ConnectedStage implements Stage {
 
@@ -89,10 +89,10 @@ public final class ConnectedStage implements Stage {
 
     private boolean autoSubscribing;
 
-    /** Something came in this turn that loops and shards have to follow. */
+    /** Whether this turn had a packet that creates work for other loops and shards. */
     private boolean demanding;
 
-    // What the client's DISCONNECT says.
+    // From the client's DISCONNECT.
     private boolean sentDisconnect;
     private boolean dropWill;
     private long sessionExpirySeconds = -1;
@@ -136,7 +136,7 @@ public final class ConnectedStage implements Stage {
         this.tellsReasons = negotiated.connect().properties().requestProblemInformation();
         this.receiveMaximum = negotiated.connect().properties().receiveMaximum();
         this.sinceMillis = broker.clock().millis();
-        // A keep alive of 0 switches it off.
+        // A keep alive of 0 disables the check.
         this.keepAlive =
                 negotiated.keepAliveSeconds() == 0
                         ? null
@@ -246,9 +246,7 @@ public final class ConnectedStage implements Stage {
         }
     }
 
-    /**
-     * Most clients only listen, or only publish: what publishing needs is made by the first one.
-     */
+    /** Created at the first PUBLISH, since many clients only subscribe. */
     private PublishFlow publish() {
         PublishFlow current = publish;
         if (current == null) {
@@ -382,7 +380,7 @@ public final class ConnectedStage implements Stage {
         session.writable();
     }
 
-    /** A DISCONNECT; before 5.0 there is none to send. */
+    /** Returns a DISCONNECT. Before MQTT 5.0, a server sends none. */
     @Override
     public @Nullable Packet closingPacket(ReasonCode reason, String cause) {
         if (reason == ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR
@@ -451,7 +449,7 @@ public final class ConnectedStage implements Stage {
         return connection.out().stalledSeconds();
     }
 
-    /** How it stands, and what that message would meet. */
+    /** Describes the connection, and how it would treat that message. */
     public ConnectionState state(Publish like) {
         Outbound out = connection.out();
         return new ConnectionState(
@@ -501,7 +499,10 @@ public final class ConnectedStage implements Stage {
         return connection.awaitsAuthorization();
     }
 
-    /** False for a part of the broker itself, and for who goes on by another channel. */
+    /**
+     * Returns false for the broker's internal clients, and for a client that continues on a new
+     * channel.
+     */
     @AnyThread
     boolean isNewcomer() {
         return connection.listener().transport() != ListenerInfo.Transport.IN_PROCESS
@@ -513,7 +514,7 @@ public final class ConnectedStage implements Stage {
         return connection.deliveryLoop();
     }
 
-    /** Ends the connection soon if the client would not be let in any more. */
+    /** Disconnects the client asynchronously if it would no longer be accepted. */
     @AnyThread
     public void review() {
         credentials.review();
@@ -544,7 +545,7 @@ public final class ConnectedStage implements Stage {
         }
     }
 
-    /** Ends the connection soon; returns false if it has ended, or was told to already. */
+    /** Closes the connection asynchronously. Returns false if it is already closed or closing. */
     @AnyThread
     public boolean closeLater(ReasonCode reason, String cause) {
         return connection.closeLater(reason, cause);

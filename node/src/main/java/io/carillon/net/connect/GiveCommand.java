@@ -2,7 +2,7 @@ package io.carillon.net.connect;
 
 import io.carillon.text.ShellWord;
 
-/** The command line by which an operator gives a session to another user, ready for a shell. */
+/** Builds the shell command with which an operator transfers a session to another user. */
 final class GiveCommand {
 
     private GiveCommand() {}

@@ -33,7 +33,7 @@ final class KeepAlive extends Timeouts.Entry {
         connection.deliveryLoop().timeouts().set(this, silenceNanosMax);
     }
 
-    /** What was agreed with the client. */
+    /** Returns the negotiated keep alive. */
     int seconds() {
         return (int) TimeUnit.NANOSECONDS.toSeconds(silenceNanosMax * 2 / 3);
     }

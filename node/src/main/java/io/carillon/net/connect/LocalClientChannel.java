@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Carries what a shard says to a connection over to its event loop, in order. */
+/** Carries a shard's calls to a connection's event loop, in order. */
 @AnyThread
 final class LocalClientChannel implements ClientChannel {
     private static final int PACKET_BYTES = 64;
@@ -26,7 +26,7 @@ final class LocalClientChannel implements ClientChannel {
     private final int bytesMax;
     private final int packetBytesMax;
 
-    /** What was sent and is not encoded yet. */
+    /** The bytes that were sent but are not encoded yet. */
     private volatile long underWay;
 
     /** Null once the client has its CONNACK. */

@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The connections that are open, and those of clients that were let in by their ids. */
+/** Tracks the open connections, and indexes the accepted ones by client ID. */
 @AnyThread
 public final class OpenConnections implements ClientConnection.Registry {
     private final Set<ClientConnection> all;
@@ -26,7 +26,9 @@ public final class OpenConnections implements ClientConnection.Registry {
     private final Consumer<String> letIn;
     private final RandomGenerator random;
 
-    /** None yet; {@code letIn} hears the id of each client of the network that is let in. */
+    /**
+     * @param letIn called with the ID of each accepted network client
+     */
     public OpenConnections(
             int connectionsPerUserMax, Consumer<String> letIn, RandomGenerator random) {
         this(
@@ -56,7 +58,9 @@ public final class OpenConnections implements ClientConnection.Registry {
         this.random = random;
     }
 
-    /** The same ones, for those that may connect as often as they like. */
+    /**
+     * Returns a view of the same connections for internal clients, which have no connection quota.
+     */
     public OpenConnections unguarded() {
         return new OpenConnections(
                 all, clients, disconnectHistory, denials, new UserQuota(0), _ -> {}, random);
@@ -70,12 +74,12 @@ public final class OpenConnections implements ClientConnection.Registry {
         return AssignedClientId.create(random);
     }
 
-    /** How many each user has. */
+    /** Returns the connection quota per user. */
     UserQuota users() {
         return users;
     }
 
-    /** True if a new connection of that client replaces one of the same user. */
+    /** Returns true if a new connection of that client would replace one of the same user. */
     boolean replaces(String clientId, @Nullable String userName) {
         ConnectedStage former = clients.get(clientId);
         return former != null && Objects.equals(former.identity().userName(), userName);
@@ -97,7 +101,7 @@ public final class OpenConnections implements ClientConnection.Registry {
         return all;
     }
 
-    /** A client was let in; the last one that had its id may be on its way out. */
+    /** Registers an accepted client. The previous connection with its ID may still be closing. */
     void add(String clientId, ConnectedStage stage) {
         clients.put(clientId, stage);
         if (stage.isNewcomer()) {
@@ -114,7 +118,6 @@ public final class OpenConnections implements ClientConnection.Registry {
         return denials;
     }
 
-    /** Why clients are gone. */
     public DisconnectHistory disconnectHistory() {
         return disconnectHistory;
     }

@@ -6,11 +6,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends a connection when the proof of who its client is ends, such as a token or a certificate. On
- * the event loop.
+ * Closes a connection when its client's credentials expire, such as a token or a certificate. Used
+ * on the event loop.
  */
 final class ProofExpiry extends Timeouts.Entry {
-    /** Longer than {@link Timeouts} takes, and its nanoseconds are a number. */
+    /**
+     * Longer than any delay of {@link Timeouts}, but short enough for its nanoseconds to fit a
+     * long.
+     */
     private static final Duration LONG = Duration.ofDays(36_500);
 
     private final Runnable expired;
@@ -20,10 +23,10 @@ final class ProofExpiry extends Timeouts.Entry {
     }
 
     /**
-     * Starts at once; null for proofs without an end, as most are.
+     * Starts the timer, or returns null if no credential expires, as is usual.
      *
-     * @param ends of all that it has shown, null for one without; the first counts
-     * @param expired ends the connection
+     * @param ends the expiry of each credential, or null for one without; the earliest counts
+     * @param expired closes the connection
      */
     static @Nullable ProofExpiry start(
             Timeouts timeouts, Instant now, Runnable expired, @Nullable Instant... ends) {

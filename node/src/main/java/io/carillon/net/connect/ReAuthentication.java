@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client proves itself again while it is connected; its other packets go on meanwhile. Source:
- * MQTT 5.0, 4.12.1.
+ * Re-authenticates a connected client. Its other packets are processed meanwhile. Source: MQTT 5.0,
+ * 4.12.1.
  */
 @OnEventLoop
 final class ReAuthentication extends Timeouts.Entry {
@@ -51,9 +51,9 @@ final class ReAuthentication extends Timeouts.Entry {
     }
 
     /**
-     * An AUTH has come.
+     * Handles an AUTH packet.
      *
-     * @throws ProtocolViolation if it is not the client's turn
+     * @throws ProtocolViolation if it is out of sequence
      */
     void auth(Auth packet) {
         String method = client.method();

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 final class ReasonStrings {
     private ReasonStrings() {}
 
-    /** The reason string: the cause, but not why credentials were not believed. */
+    /** Returns the cause as the reason string, but never reveals why authentication failed. */
     static @Nullable String reasonString(ReasonCode reason, String cause) {
         return switch (reason) {
             case BAD_USER_NAME_OR_PASSWORD, NOT_AUTHORIZED, BANNED, UNSPECIFIED_ERROR -> null;

@@ -6,8 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a user have so many connections to this node at once; anonymous clients are no user. Bounded
- * by the connections that there are.
+ * Limits each user's concurrent connections to this node. Anonymous clients are not limited. Its
+ * memory is bounded by the open connections.
  */
 @AnyThread
 final class UserQuota {
@@ -15,8 +15,6 @@ final class UserQuota {
     private final Map<String, Integer> connections = new ConcurrentHashMap<>();
 
     /**
-     * Nobody has any yet.
-     *
      * @param connectionsMax 0 for no limit
      */
     UserQuota(int connectionsMax) {
@@ -24,9 +22,9 @@ final class UserQuota {
     }
 
     /**
-     * Counts a connection in until it leaves; false if the user has as many as it may.
+     * Counts a connection until {@link #leaves}. Returns false if the user is at the limit.
      *
-     * @param replaces whether it takes the place of one that ends: then there is always room
+     * @param replaces whether it replaces another connection, in which case it is always allowed
      */
     boolean enters(@Nullable String user, boolean replaces) {
         if (connectionsMax == 0 || user == null) {
@@ -40,7 +38,7 @@ final class UserQuota {
         return true;
     }
 
-    /** One that was counted in has ended. */
+    /** Stops counting a connection. */
     void leaves(@Nullable String user) {
         if (connectionsMax != 0 && user != null) {
             connections.computeIfPresent(user, (_, count) -> count == 1 ? null : count - 1);

@@ -1,4 +1,4 @@
-/** CONNECT and what follows from it: the stages of a connection, keep alive, re-authentication. */
+/** CONNECT and the life of a connection after it: its stages, keep alive and re-authentication. */
 @NullMarked
 package io.carillon.net.connect;
 

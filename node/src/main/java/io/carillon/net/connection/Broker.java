@@ -15,10 +15,10 @@ import io.carillon.topic.TopicTrie;
 import java.util.List;
 
 /**
- * The rest of the broker, as a connection uses it; shared by all connections.
+ * The rest of the broker, as a connection uses it. Shared by all connections.
  *
- * @param retained where retained messages are looked up, one after the other
- * @param clock for the expiry of messages
+ * @param retained the sources of retained messages, which are read in order
+ * @param clock for message expiry
  */
 public record Broker(
         ClientLimits limits,

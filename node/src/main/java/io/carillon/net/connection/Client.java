@@ -64,7 +64,7 @@ public final class Client {
         return method;
     }
 
-    /** What stays with what it leaves here. */
+    /** Returns the identity that is stored with its session and messages. */
     public Principal principal() {
         return principal(identity);
     }

@@ -70,12 +70,12 @@ public final class ClientConnection implements Watcher.Party {
     private long pingedNanos;
     private volatile boolean closed;
 
-    /** 1 once somebody told it to close. */
+    /** 1 once a close has been requested. */
     private volatile int toldToClose;
 
     /** Keeps what outlives a connection. */
     public interface Registry {
-        /** The ending is null if the client never said who it is. */
+        /** The ending is null if the client never sent a CONNECT. */
         void closed(ClientConnection connection, DisconnectHistory.@Nullable Ending ending);
 
         DenialHistory denials();
@@ -105,7 +105,7 @@ public final class ClientConnection implements Watcher.Party {
         return deliveryLoop;
     }
 
-    /** What the client shows of itself. */
+    /** Collects the client's credentials and the connection's attributes. */
     public Login login(String clientId, @Nullable String userName, byte @Nullable [] password) {
         return new Login(
                 clientId,
@@ -150,12 +150,12 @@ public final class ClientConnection implements Watcher.Party {
         deliveryLoop.counts().increment(count);
     }
 
-    /** A PUBLISH has come. */
+    /** Counts a received PUBLISH. */
     public void publishReceived() {
         messagesIn++;
     }
 
-    /** A PUBLISH was written. */
+    /** Counts a sent PUBLISH. */
     public void publishSent() {
         messagesOut++;
     }
@@ -193,12 +193,14 @@ public final class ClientConnection implements Watcher.Party {
         return listener;
     }
 
-    /** What the client publishes; a few of these messages are timed from now on. */
+    /** Samples the client's messages for the latency metrics. */
     public Publish timed(Publish packet) {
         return deliveryLoop.latencies().isDue() ? out.timed(packet) : packet;
     }
 
-    /** Writes a packet; false if it is not for this client, see {@link Outbound#write}. */
+    /**
+     * Writes a packet. Returns false if this client can't receive it; see {@link Outbound#write}.
+     */
     public boolean write(Packet packet) {
         boolean written = out.write(packet);
         Watcher watcher = deliveryLoop.watcher();
@@ -225,7 +227,7 @@ public final class ClientConnection implements Watcher.Party {
                                         broker.access().generation()));
     }
 
-    /** The client does not get something, or may not do it. */
+    /** Records that a message to the client was dropped, or one of its requests denied. */
     public void decided(String topic, QoS qos, DropRecord.Reason reason) {
         DropHistory ring = dropHistory;
         if (ring == null) {
@@ -239,7 +241,7 @@ public final class ClientConnection implements Watcher.Party {
         }
     }
 
-    /** The last of these, newest first. */
+    /** Returns these records, newest first. */
     public List<DropRecord> decisions() {
         return DropHistory.newestFirst(dropHistory);
     }
@@ -248,12 +250,12 @@ public final class ClientConnection implements Watcher.Party {
         return stage;
     }
 
-    /** From now on packets go there. */
+    /** Passes later packets to this stage. */
     public void stage(Stage next) {
         stage = next;
     }
 
-    /** Runs a task on the event loop: now if this is it. */
+    /** Runs a task on the event loop: at once if the caller is on it. */
     @AnyThread
     public void run(Runnable task) {
         if (deliveryLoop.loop().inEventLoop()) {
@@ -285,7 +287,7 @@ public final class ClientConnection implements Watcher.Party {
         return reader.input.contains(Input.DISCONNECT);
     }
 
-    // What happens to the channel.
+    // Channel events.
 
     public void handshake(HandshakeEvent event) {
         if (!closed) {
@@ -333,7 +335,7 @@ public final class ClientConnection implements Watcher.Party {
         }
     }
 
-    // What the shard says.
+    // Calls from the shard.
 
     public void attached(Attached attached) {
         stage.attached(attached);
@@ -346,7 +348,7 @@ public final class ClientConnection implements Watcher.Party {
         }
     }
 
-    /** Packets of the durable session. */
+    /** Handles packets from the durable session. */
     public void fromSession(List<Packet> packets) {
         if (!closed) {
             stage.fromSession(packets);
@@ -365,16 +367,16 @@ public final class ClientConnection implements Watcher.Party {
         }
     }
 
-    /** The durable session has another leader. */
+    /** Called when the durable session has a new leader. */
     public void leaderChanged() {
         if (!closed) {
             stage.leaderChanged();
         }
     }
 
-    // The end.
+    // Closing.
 
-    /** We have a bug: it costs this connection [MQTT3-4.8.0-2] and no other. */
+    /** Handles a bug in the broker by closing only this connection [MQTT3-4.8.0-2]. */
     public void failed(RuntimeException e) {
         count(NetCount.FAILURES);
         LOG.error(
@@ -383,8 +385,8 @@ public final class ClientConnection implements Watcher.Party {
     }
 
     /**
-     * Ends the connection and tells the client why, if it can be told; after that it is sent
-     * nothing [MQTT-3.14.4-1] [MQTT-3.14.4-2] [MQTT-4.13.2-1].
+     * Closes the connection, sending the reason if the protocol allows. Nothing is sent after that
+     * [MQTT-3.14.4-1] [MQTT-3.14.4-2] [MQTT-4.13.2-1].
      */
     public void close(ReasonCode reason, String cause) {
         if (closed) {
@@ -400,7 +402,7 @@ public final class ClientConnection implements Watcher.Party {
         }
         MqttVersion version = decoder.version();
         if (!out.hasVersion() && version != null) {
-            // A CONNECT that was malformed behind its version.
+            // The CONNECT was malformed after its version.
             out.version(version);
         }
         Packet farewell = stage.closingPacket(reason, cause);
@@ -410,7 +412,7 @@ public final class ClientConnection implements Watcher.Party {
         end(reason, cause);
     }
 
-    /** The client would not be let in any more. */
+    /** Closes the connection of a client that would no longer be accepted. */
     public void expel(ReasonCode reason, String cause) {
         if (!closed) {
             count(NetCount.PROOFS_EXPIRED);
@@ -418,7 +420,10 @@ public final class ClientConnection implements Watcher.Party {
         }
     }
 
-    /** Ends the connection without a word: the client said goodbye, or there was no CONNECT. */
+    /**
+     * Closes the connection without sending a packet, as after the client's DISCONNECT or before
+     * its CONNECT.
+     */
     public void closeSilently(String cause) {
         if (!closed) {
             if (LOG.isDebugEnabled()) {
@@ -428,7 +433,7 @@ public final class ClientConnection implements Watcher.Party {
         }
     }
 
-    /** Ends the connection soon; returns false if it has ended, or was told to already. */
+    /** Closes the connection asynchronously. Returns false if it is already closed or closing. */
     @AnyThread
     public boolean closeLater(ReasonCode reason, String cause) {
         if (closed || toldToClose != 0 || !TOLD_TO_CLOSE.compareAndSet(this, 0, 1)) {
@@ -438,7 +443,10 @@ public final class ClientConnection implements Watcher.Party {
         return true;
     }
 
-    /** Who it is: roughly on other threads, as it changes when CONNECT is handled. */
+    /**
+     * Returns the client ID. Other threads may see an outdated value, because it is set when
+     * CONNECT is handled.
+     */
     @Override
     @AnyThread
     public String clientId() {
@@ -468,7 +476,8 @@ public final class ClientConnection implements Watcher.Party {
     }
 
     /**
-     * By channel, so that the order of a set of them is not another in each run of a simulation.
+     * Uses the channel's ID, so that a set of connections has the same order in each run of a
+     * simulation.
      */
     @Override
     public int hashCode() {

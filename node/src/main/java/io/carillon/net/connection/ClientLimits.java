@@ -51,7 +51,7 @@ public record ClientLimits(
 
     private static final int QUEUE_OUTBOUNDS_MAX = 8;
 
-    /** Everything allowed, with the bounds that suit most. */
+    /** Enables all features, with limits that suit most uses. */
     public static final ClientLimits DEFAULT =
             new ClientLimits(
                     QoS.EXACTLY_ONCE,

@@ -18,7 +18,7 @@ public final class ConnectionDetails {
 
     private ConnectionDetails() {}
 
-    /** Version and cipher suite, or null without TLS. */
+    /** Returns the TLS version and cipher suite, or null without TLS. */
     public static @Nullable String tls(Channel channel) {
         SslHandler handler = channel.pipeline().get(SslHandler.class);
         if (handler == null) {
@@ -36,7 +36,7 @@ public final class ConnectionDetails {
                 connection.out().bytesOut());
     }
 
-    /** Why nothing is read from the client now, or sent to it. */
+    /** Explains why reading from the client or writing to it is paused. */
     public static List<String> paused(ClientConnection connection) {
         List<String> reasons = new ArrayList<>();
         ReadGate gate = connection.gate();

@@ -9,13 +9,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's connection, as people see it.
+ * A client's connection, as operators see it.
  *
- * @param certificate what it has shown, whether or not that says who it is
- * @param tls version and cipher suite, or null without TLS
+ * @param certificate the certificate that it presented, whether or not that identifies it
+ * @param tls the version and cipher suite, or null without TLS
  * @param keepAliveSeconds 0 for none
- * @param paused why nothing is read from it now, or sent to it
- * @param session of a client whose session ends with its connection; else null
+ * @param paused why reading or writing is paused
+ * @param session null unless its session ends with the connection
  */
 public record ConnectionInfo(
         Identity identity,
@@ -29,14 +29,14 @@ public record ConnectionInfo(
         List<String> paused,
         @Nullable Transient session) {
 
-    /** The traffic since it was accepted: messages, and bytes of MQTT. */
+    /** The traffic since the connection was accepted, in messages and MQTT bytes. */
     public record Traffic(long messagesIn, long messagesOut, long bytesIn, long bytesOut) {}
 
     /**
      * A session that ends with its connection.
      *
-     * @param subscriptions those that were asked for
-     * @param subscriptionCount how many there are
+     * @param subscriptions the requested ones
+     * @param subscriptionCount the total number
      */
     public record Transient(
             QueueSize queue, List<Subscription> subscriptions, int subscriptionCount) {}

@@ -125,7 +125,7 @@ public final class DisconnectHistory {
         return newestFirst;
     }
 
-    /** The last of a client, or null if there was none lately. */
+    /** Returns the client's latest ending or refusal, or null if there was none recently. */
     public synchronized @Nullable Ending of(String clientId) {
         Ending refusal = refused.get(clientId);
         List<Ending> connections = connectionsOf(clientId);

@@ -27,10 +27,10 @@ final class Input {
     private final PacketDecoder decoder;
     private @Nullable ByteBuf unread;
 
-    /** The same bytes while packets are decoded: reading a view costs a fraction. */
+    /** A view of the same bytes while packets are decoded, because it is much cheaper to read. */
     private @Nullable ByteBuffer view;
 
-    /** What of it the loop's memory has been told. */
+    /** The bytes last reported to the loop's memory accounting. */
     private int told;
 
     /** The urgent packets within so many of the unread bytes have been handled. */
@@ -40,7 +40,7 @@ final class Input {
         this.decoder = decoder;
     }
 
-    /** Adds bytes, which become the input's own. */
+    /** Adds bytes, and takes ownership of the buffer. */
     void add(ByteBuf bytes, ByteBufAllocator allocator) {
         closeView();
         unread =
@@ -49,7 +49,7 @@ final class Input {
                         : ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(allocator, unread, bytes);
     }
 
-    /** The next packet, or null if it is not whole yet. */
+    /** Returns the next packet, or null if it is incomplete. */
     @Nullable Packet next() throws MalformedPacket {
         if (view == null && unread != null) {
             view = unread.nioBuffer();
@@ -157,7 +157,7 @@ final class Input {
         return unread == null ? 0 : unread.capacity();
     }
 
-    /** Comes before any use of the buffer, which may move or free the memory of its view. */
+    /** Must precede any use of the buffer, which may move or free the view's memory. */
     private void closeView() {
         if (view != null && unread != null) {
             unread.readerIndex(unread.writerIndex() - view.remaining());
@@ -171,9 +171,9 @@ final class Input {
     }
 
     /**
-     * Tells how much waits for the rest of its packet; returns that.
+     * Reports and returns the bytes of an incomplete packet.
      *
-     * @param held whether it waits for us instead
+     * @param held true if the bytes wait for the broker rather than the client, and so count as 0
      */
     int tell(LoopMemory memory, boolean held) {
         closeView();
@@ -185,7 +185,7 @@ final class Input {
         return bytes;
     }
 
-    /** Lets go what was decoded. */
+    /** Releases the decoded bytes. */
     void trim() {
         closeView();
         if (unread != null && !unread.isReadable()) {
@@ -195,7 +195,7 @@ final class Input {
         }
     }
 
-    /** Lets go everything. */
+    /** Releases all bytes. */
     void clear() {
         closeView();
         if (unread != null) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The listener that accepted a connection.
  *
  * @param name its name in the configuration
- * @param transport how bytes travel, for logs and access rules
+ * @param transport for logs and ACL rules
  */
 public record ListenerInfo(
         String name,
@@ -27,14 +27,16 @@ public record ListenerInfo(
         SECURE_WEBSOCKET,
         UDP,
         DTLS,
-        /** From a part of the broker itself: no client of the network has it. */
+        /** For the broker's internal clients. No network client has it. */
         IN_PROCESS
     }
 
-    /** Finds the certificate by which the client of a channel proved itself, once TLS is up. */
+    /**
+     * Finds the certificate with which a channel's client authenticated, after the TLS handshake.
+     */
     @FunctionalInterface
     public interface ClientCertificates {
-        /** No listener without TLS has any. */
+        /** For listeners without TLS. */
         ClientCertificates NONE = _ -> null;
 
         @Nullable X509Certificate of(Channel channel);

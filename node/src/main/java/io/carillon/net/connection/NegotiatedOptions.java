@@ -12,9 +12,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options agreed with a client: its wishes, cut to what the broker allows.
+ * The options negotiated with a client: what it requested, within the broker's limits.
  *
- * @param clientId its own, or the one it is given
+ * @param clientId its own or an assigned one
  * @param keepAliveSeconds 0 for none
  */
 public record NegotiatedOptions(
@@ -40,7 +40,7 @@ public record NegotiatedOptions(
     }
 
     /**
-     * Before 5.0 a session lives on for ever unless it is clean [MQTT3-3.1.2-4] [MQTT3-3.1.2-6].
+     * Before MQTT 5.0, a session never expires unless it is clean [MQTT3-3.1.2-4] [MQTT3-3.1.2-6].
      */
     private static long wantedExpiry(Connect connect) {
         if (connect.version() == MqttVersion.V5) {
@@ -57,8 +57,8 @@ public record NegotiatedOptions(
     }
 
     /**
-     * The CONNACK that lets the client in and tells it what differs from the standard's defaults
-     * and from its wishes [MQTT-3.1.4-5] [MQTT3-3.1.4-4].
+     * Creates the successful CONNACK, with the properties that differ from the standard's defaults
+     * or the client's requests [MQTT-3.1.4-5] [MQTT3-3.1.4-4].
      */
     public Connack accepted(
             boolean sessionPresent,

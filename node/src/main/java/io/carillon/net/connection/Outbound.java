@@ -30,21 +30,21 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to a client: packets are encoded one behind the other into one buffer, which is flushed
- * when the turn ends. Between turns there is no buffer.
+ * Writes packets to a client. They are encoded into one buffer, which is flushed at the end of the
+ * turn. No buffer is held between turns.
  *
- * <p>A payload is copied once, from the message into that buffer. Wrapping it instead would save
- * nothing: Netty copies what lies on the heap into a direct buffer of its own.
+ * <p>A payload is copied once, from the message into that buffer. Wrapping it would save nothing,
+ * because Netty copies heap memory into a direct buffer anyway.
  */
 @OnEventLoop
 public final class Outbound implements TurnWriter {
-    /** A buffer of that size is handed on before the turn ends. */
+    /** A buffer of this size is written before the turn ends. */
     private static final int BUFFER_BYTES_MAX = 64 << 10;
 
     private static final int BUFFER_BYTES_MIN = 256;
     private static final int FAREWELL_MILLIS_MAX = 5_000;
 
-    /** An alias takes that much itself. */
+    /** The encoded size of a topic alias. */
     private static final int ALIAS_BYTES = 3;
 
     private final ChannelHandlerContext context;
@@ -66,13 +66,15 @@ public final class Outbound implements TurnWriter {
     private boolean paced;
     private int windowKeepAliveSeconds;
 
-    /** The channel was seen to take more, and has been given nothing since. */
+    /** Whether the channel was found writable, and nothing has been written to it since. */
     private boolean hasRoom;
 
     private boolean closed;
     private long bytesOut;
 
-    /** The client's QoS 1 or 2 message that is timed, and its arrival; 0 if none is. */
+    /**
+     * The client's QoS 1 or 2 message that is being timed, and its arrival, or 0 if there is none.
+     */
     private int timedPacketId;
 
     private int timedArrival;
@@ -87,13 +89,13 @@ public final class Outbound implements TurnWriter {
                 .setWriteBufferWaterMark(new WriteBufferWaterMark(bytesMax / 2, bytesMax));
     }
 
-    /** The version of the client is known: from now on it can be written to. */
+    /** Sets the client's protocol version. Nothing can be written before that. */
     public void version(MqttVersion version) {
         encoder = new PacketEncoder(version, clock);
     }
 
     /**
-     * Keeps to what the client accepts.
+     * Applies the limits that the client has announced.
      *
      * @param topicAliases how many to use
      */
@@ -178,10 +180,10 @@ public final class Outbound implements TurnWriter {
     }
 
     /**
-     * Encodes a packet for the end of the turn.
+     * Encodes a packet, to be sent at the end of the turn.
      *
-     * @return false if it is not for this client: larger than it accepts [MQTT-3.1.2-24], or not of
-     *     its version
+     * @return false if the client can't receive it, because it is too large [MQTT-3.1.2-24] or not
+     *     part of its protocol version
      */
     boolean write(Packet packet) {
         if (encoder == null || closed) {
@@ -237,22 +239,22 @@ public final class Outbound implements TurnWriter {
         }
     }
 
-    /** True if the client takes a packet of that size. */
+    /** Returns true if the packet is within the client's size limit. */
     public boolean fits(Packet packet) {
         return encoder != null && encoder.size(packet) > 0;
     }
 
-    /** The largest packet that the client takes. */
+    /** Returns the size of the largest packet that the client accepts. */
     public int packetBytesMax() {
         return encoder == null ? 0 : encoder.packetBytesMax();
     }
 
-    /** What was sent up to now, in bytes of MQTT. */
+    /** Returns the MQTT bytes sent so far. */
     long bytesOut() {
         return bytesOut;
     }
 
-    /** The packet as one that is timed until subscribers have it, and until it is answered. */
+    /** Stamps a packet with its arrival, to time its delivery and its acknowledgement. */
     Publish timed(Publish packet) {
         int arrival = Latencies.moment(deliveryLoop.loop().ticker());
         if (packet.qos().acknowledged() && timedArrival == 0) {
@@ -294,13 +296,19 @@ public final class Outbound implements TurnWriter {
         } while (pacer != null && !closed && pacer.drainBatch());
     }
 
-    /** True while more waits in the channel than the limit allows, until half of it has left. */
+    /**
+     * Returns true from when the channel's pending bytes exceed the limit until half of them are
+     * sent.
+     */
     @AnyThread
     public boolean congested() {
         return !channel().isWritable();
     }
 
-    /** True if a message that may be lost should be: because of this client, or of all of them. */
+    /**
+     * Returns true if a QoS 0 message should be dropped, because this client is congested or buffer
+     * memory is low.
+     */
     public boolean takesNoMore() {
         if (hasRoom) {
             return false;
@@ -320,7 +328,7 @@ public final class Outbound implements TurnWriter {
         return context.alloc();
     }
 
-    /** Closes the channel once what was written has left, or without it if that takes long. */
+    /** Closes the channel once the written packets are sent, or after a timeout. */
     void close() {
         closed = true;
         hasRoom = false;
@@ -397,9 +405,8 @@ public final class Outbound implements TurnWriter {
     }
 
     /**
-     * The packet with the alias of its topic, which the topic's hash gives: another topic with the
-     * same one takes it over [MQTT-3.1.2-26] [MQTT-3.3.2-11]. A name that is no longer than an
-     * alias needs none.
+     * Adds a topic alias, chosen by the topic's hash. Another topic with the same hash takes the
+     * alias over [MQTT-3.1.2-26] [MQTT-3.3.2-11]. A name that is no longer than an alias gets none.
      */
     private Publish alias(Publish packet) {
         int hash = packet.message().topic().hashCode();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Decodes a connection's bytes and gives the packets to its stage, as far as the gate allows. */
 @OnEventLoop
 final class PacketReader {
-    /** Of a packet that is not whole; with less a client does no harm. */
+    /** An incomplete packet up to this size is harmless, and exempt from the memory limit. */
     private static final int UNFINISHED_FREE_BYTES = 8 << 10;
 
     /** What was read ahead is handled in turns of this size, each of which may pause it again. */
@@ -31,7 +31,7 @@ final class PacketReader {
     /** Reported after the deferred packets that precede it. */
     private @Nullable MalformedPacket malformed;
 
-    /** How the client has gone, while what it sent before that is still handled. */
+    /** Why the client's socket closed, while its earlier packets are still being handled. */
     private @Nullable String gone;
 
     PacketReader(ClientConnection connection, PacketDecoder decoder) {
@@ -53,7 +53,7 @@ final class PacketReader {
         process();
     }
 
-    /** Handles the packets that were read, as far as the gate lets them. */
+    /** Handles the packets that were read, as long as the gate is open. */
     private void process() {
         if (processing) {
             return;
@@ -160,7 +160,9 @@ final class PacketReader {
         return packet;
     }
 
-    /** What waits for the client, or for us once there is no client, has a bound for all. */
+    /**
+     * Enforces the loop's memory limit for incomplete packets, and for the input of closed sockets.
+     */
     private void tellMemory() {
         int waiting =
                 input.tell(connection.deliveryLoop().memory(), gone == null && !gate.isOpen());
@@ -170,7 +172,7 @@ final class PacketReader {
         }
     }
 
-    /** Very many have begun large packets at once: a client that sends more of one has to go. */
+    /** Closes a client that continues a large packet while too many others are incomplete. */
     private void closeForMemory() {
         connection.count(NetCount.UNFINISHED_PACKETS);
         connection.close(
@@ -178,7 +180,7 @@ final class PacketReader {
                 "the memory limit for partially received packets is exceeded");
     }
 
-    /** The gate is open again: what was read meanwhile is handled in a turn of its own. */
+    /** Handles what was read while the gate was closed, in a turn of its own. */
     private void resume() {
         if (!processing) {
             process();
@@ -199,8 +201,8 @@ final class PacketReader {
     }
 
     /**
-     * The network connection is gone. What came before that counts, however long it has to wait:
-     * devices send all they have, say goodbye and close at once.
+     * Called when the socket has closed. Packets received before that are still handled, however
+     * long they have to wait, because devices send their data and a DISCONNECT, and close at once.
      */
     void lost(String cause) {
         if (connection.isClosed() || gone != null) {
@@ -223,7 +225,7 @@ final class PacketReader {
         }
     }
 
-    /** The client sent what it may not [MQTT-4.13.1-1] [MQTT3-4.8.0-1]. */
+    /** Closes the connection after a protocol error [MQTT-4.13.1-1] [MQTT3-4.8.0-1]. */
     private void closeForProtocolError(ReasonCode reason, String cause) {
         connection.deliveryLoop().counts().increment(NetCount.PROTOCOL_ERRORS);
         connection.close(reason, cause);

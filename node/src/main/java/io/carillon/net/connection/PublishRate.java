@@ -3,7 +3,7 @@ package io.carillon.net.connection;
 import io.carillon.timing.RateLimiter;
 
 /**
- * The limit on one client's publishing per second; 0 is no limit.
+ * One client's publish rate limits per second. 0 means no limit.
  *
  * @param bytes of topics and payloads
  */

@@ -4,18 +4,18 @@ import io.carillon.loop.AnyThread;
 import java.util.List;
 
 /**
- * Tells when other nodes know of new subscriptions, and what they published before is retained:
- * SUBACK waits for it.
+ * Signals when other nodes know of new subscriptions, and have stored the retained messages that
+ * they accepted earlier. SUBACK waits for it.
  */
 @AnyThread
 @FunctionalInterface
 public interface RouteBarrier {
-    /** There is no other node. */
+    /** For a standalone node. */
     RouteBarrier ALONE = Runnable::run;
 
     /**
-     * Runs the task once all reachable nodes have applied the routes that this one has announced up
-     * to now, or the time for that is over. On any thread, perhaps before the call returns.
+     * Runs the task once all reachable nodes have applied the routes announced so far, or the wait
+     * times out. It runs on any thread, possibly before the call returns.
      */
     void await(Runnable task);
 

@@ -9,11 +9,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the packets of a connection: first it lets the client in, then it serves it. On the event
- * loop.
+ * Handles a connection's packets. The first stage accepts the client, and the second serves it.
+ * Used on the event loop.
  */
 public interface Stage {
-    /** A packet has come. */
     void packet(Packet packet);
 
     /** Sees each packet first. If true, {@link #nextDeferred} returns it later. */
@@ -42,19 +41,19 @@ public interface Stage {
 
     default void handshake(HandshakeEvent event) {}
 
-    /** No more packets in this turn. */
+    /** Called after the last packet of a turn. */
     void turnEnded();
 
-    /** The client takes packets again. */
+    /** Called when the client can accept packets again. */
     void writable();
 
-    /** The shard has let the client in. */
+    /** The shard has accepted the client. */
     default void attached(Attached attached) {}
 
-    /** The shard has refused the client, whose connection is closed by now. */
+    /** The shard has refused the client, whose connection is already closed. */
     default void refused(ReasonCode reason) {}
 
-    /** Packets of the durable session. */
+    /** Handles packets from the durable session. */
     default void fromSession(List<Packet> packets) {}
 
     /** The session has completed a subscribe request. */
@@ -63,18 +62,23 @@ public interface Stage {
     /** The durable session sends no messages until it is rewound. */
     default void sessionPaused() {}
 
-    /** The durable session has another leader. */
+    /** The durable session has a new leader. */
     default void leaderChanged() {}
 
-    /** What a client of this stage is told when we end the connection, or null for nothing. */
+    /**
+     * Returns the packet to send when the broker closes the connection in this stage, or null for
+     * none.
+     */
     @Nullable Packet closingPacket(ReasonCode reason, String cause);
 
-    /** The connection is closed; called once. */
+    /** Called once, when the connection has closed. */
     void ended(ReasonCode reason);
 
-    /** What to remember of its end, or null if it never said who it is. */
+    /**
+     * Returns the entry for the disconnect history, or null if the client never identified itself.
+     */
     DisconnectHistory.@Nullable Ending ending(ReasonCode reason, String cause, long nowMillis);
 
-    /** Who it is, for logs. */
+    /** Names the client in logs. */
     String clientName();
 }

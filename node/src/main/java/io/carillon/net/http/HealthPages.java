@@ -9,9 +9,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The pages for liveness and readiness, answered from memory.
+ * The liveness and readiness pages, which are answered from memory.
  *
- * @param standing what stands still in this process so that only a restart helps; empty if it lives
+ * @param standing the parts of this process that are stalled and need a restart; empty if it is
+ *     live
  */
 @AnyThread
 record HealthPages(Supplier<List<String>> standing, Readiness readiness) {

@@ -15,7 +15,7 @@ record HttpAnswer(int status, String contentType, String body) {
         return new HttpAnswer(status, "text/plain; charset=utf-8", body);
     }
 
-    /** As it is sent; the codec leaves the body out where HEAD asked. */
+    /** Converts it to a Netty response. For a HEAD request, the codec omits the body. */
     FullHttpResponse toResponse(boolean keepAlive) {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         var response = Responses.of(HttpResponseStatus.valueOf(status), contentType, bytes);

@@ -17,10 +17,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers the requests of one connection, one after the other; whoever does not wait for an answer
- * before it asks again is closed. So is a connection that takes longer than {@value
- * #EXCHANGE_SECONDS_MAX} s for its first request or for taking an answer, or asks nothing for
- * {@value #IDLE_SECONDS_MAX} s.
+ * Answers one connection's requests in turn. It closes a connection that pipelines requests, takes
+ * more than {@value #EXCHANGE_SECONDS_MAX} s to send its first request or to read a response, or is
+ * idle for {@value #IDLE_SECONDS_MAX} s.
  */
 @OnEventLoop
 final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
@@ -56,7 +55,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, HttpObject message) {
         if (!(message instanceof HttpRequest request)) {
-            return; // the body, which nothing here asks for
+            return; // a body, which no route needs
         }
         if (answering) {
             context.close();

@@ -20,9 +20,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Metrics and health over HTTP: {@code /metrics}, {@code /health/live}, {@code /health/ready}.
- * Anybody who reaches the port may ask, so health has a share that others can't take: an event loop
- * that does nothing else, and a place among the connections whoever keeps them open.
+ * Serves metrics and health over HTTP: {@code /metrics}, {@code /health/live} and {@code
+ * /health/ready}. The port is unauthenticated, so health checks get resources that others can't
+ * exhaust: a dedicated event loop, and a connection slot even if others hold theirs open.
  */
 public final class HttpEndpoint implements AutoCloseable {
     private static final int BACKLOG = 256;
@@ -41,9 +41,9 @@ public final class HttpEndpoint implements AutoCloseable {
     /**
      * Opens the endpoint.
      *
-     * @param metrics the page in Prometheus' text format, made at each request
-     * @param standing what stands still in this process so that only a restart helps; empty if it
-     *     lives
+     * @param metrics renders the page in Prometheus' text format for each request
+     * @param standing the parts of this process that are stalled and need a restart; empty if it is
+     *     live
      * @throws IOException if the address cannot be bound; the message names it
      */
     public static HttpEndpoint open(
@@ -91,7 +91,7 @@ public final class HttpEndpoint implements AutoCloseable {
         return endpoint;
     }
 
-    /** Where it listens, with the port that was chosen if the configured one is 0. */
+    /** Returns the bound address, with the actual port if the configured one is 0. */
     public InetSocketAddress address() {
         return (InetSocketAddress) socket.localAddress();
     }
@@ -102,7 +102,7 @@ public final class HttpEndpoint implements AutoCloseable {
         socket.close().awaitUninterruptibly(STOP_SECONDS_MAX, TimeUnit.SECONDS);
         pages.shutdownNow();
         try {
-            // Its answers go by the loop.
+            // Its responses are sent through the loop.
             var _ = pages.awaitTermination(STOP_SECONDS_MAX, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

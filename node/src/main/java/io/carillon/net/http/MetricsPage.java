@@ -9,9 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The page for Prometheus, made on a thread of its own: it takes milliseconds, and health does not
- * wait for it. So many at once are made or on their way to slow readers; whoever asks for one more
- * is told so.
+ * Renders the Prometheus page on a separate thread, because that takes milliseconds and must not
+ * delay health checks. The number of pages being rendered or sent is limited; further requests are
+ * refused.
  */
 @OnEventLoop
 final class MetricsPage {
@@ -24,9 +24,7 @@ final class MetricsPage {
     private int underWay;
 
     /**
-     * A page that nobody has asked for.
-     *
-     * @param maker runs one task at a time, and has room for {@value #AT_ONCE_MAX}
+     * @param maker runs one task at a time, and can queue {@value #AT_ONCE_MAX}
      */
     MetricsPage(Supplier<String> text, Executor maker) {
         this.text = text;
@@ -34,8 +32,8 @@ final class MetricsPage {
     }
 
     /**
-     * Has the page made; false if too many are under way. After the answer, which comes on another
-     * thread, {@link #sent} has to be called.
+     * Requests the page. Returns false if too many are in progress. The response comes on another
+     * thread, and must be followed by {@link #sent}.
      */
     boolean ask(Consumer<HttpAnswer> answer) {
         if (underWay == AT_ONCE_MAX) {
@@ -46,7 +44,7 @@ final class MetricsPage {
         return true;
     }
 
-    /** An answer has been taken, or its reader has gone. */
+    /** Called when a response has been sent, or its connection has closed. */
     void sent() {
         underWay--;
     }

@@ -1,4 +1,4 @@
-/** What the node tells over HTTP: metrics and health, for whoever reaches the port. */
+/** The node's unauthenticated HTTP endpoint for metrics and health. */
 @NullMarked
 package io.carillon.net.http;
 

@@ -5,16 +5,16 @@ import java.net.InetSocketAddress;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Says why a socket cannot be bound, and what to do about it. */
+/** Explains why a socket cannot be bound, and what to do about it. */
 final class BindFailure {
     private static final int FIRST_UNPRIVILEGED_PORT = 1024;
 
     private BindFailure() {}
 
     /**
-     * The error for a listener.
+     * Creates the error for a listener.
      *
-     * @param address as the configuration has it, such as {@code 0.0.0.0:1883}
+     * @param address as configured, such as {@code 0.0.0.0:1883}
      */
     static ListenException of(
             String listener, String address, InetSocketAddress socket, @Nullable Throwable cause) {

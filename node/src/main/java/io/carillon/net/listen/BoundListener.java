@@ -8,7 +8,7 @@ import java.util.Locale;
 /**
  * A listener that accepts connections.
  *
- * @param address where it listens, with the port that the system chose if none was given
+ * @param address the bound address, with the actual port if none was configured
  */
 public record BoundListener(ListenerConfig config, InetSocketAddress address) {
 
@@ -16,12 +16,12 @@ public record BoundListener(ListenerConfig config, InetSocketAddress address) {
         return config.name();
     }
 
-    /** What it speaks, in the word of its configuration. */
+    /** Returns its type as the configuration spells it. */
     public String type() {
         return config.type().name().toLowerCase(Locale.ROOT);
     }
 
-    /** For people: name, type and address, such as {@code web wss 127.0.0.1:8084/mqtt}. */
+    /** Returns name, type and address, such as {@code web wss 127.0.0.1:8084/mqtt}. */
     @Override
     public String toString() {
         return config.name()
@@ -32,7 +32,7 @@ public record BoundListener(ListenerConfig config, InetSocketAddress address) {
                 + (config.type().isWebSocket() ? config.path() : "");
     }
 
-    /** HOST:PORT of an address, an IPv6 host in brackets. */
+    /** Formats an address as HOST:PORT, with an IPv6 host in brackets. */
     public static String hostAndPort(InetSocketAddress address) {
         String host = address.getAddress().getHostAddress();
         return (address.getAddress() instanceof Inet6Address ? "[" + host + "]" : host)

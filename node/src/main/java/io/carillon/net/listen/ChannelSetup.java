@@ -30,7 +30,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the pipeline of each channel that a listener accepts, or makes for who sends datagrams.
+ * Builds the pipeline of each channel that a listener accepts, or creates for a datagram client.
  */
 @OnEventLoop
 final class ChannelSetup extends ChannelInitializer<Channel> {

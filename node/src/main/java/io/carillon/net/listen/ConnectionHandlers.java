@@ -4,13 +4,13 @@ import io.carillon.config.listener.ListenerConfig;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 
-/** Makes the handler that speaks MQTT on an accepted channel. */
+/** Creates the MQTT handler for an accepted channel. */
 @FunctionalInterface
 public interface ConnectionHandlers {
     /**
-     * The handler of a channel; it reads and writes {@code ByteBuf}s of plain MQTT. It is in the
-     * pipeline from the start: TLS and WebSocket handshakes go on below it, within its own time
-     * limit for CONNECT. On the channel's event loop.
+     * Creates a channel's handler, which reads and writes plain MQTT as {@code ByteBuf}s. It is in
+     * the pipeline from the start, so the TLS and WebSocket handshakes below it count towards its
+     * CONNECT timeout. Called on the channel's event loop.
      */
     ChannelHandler create(ListenerConfig listener, Channel channel);
 

@@ -3,14 +3,14 @@ package io.carillon.net.listen;
 import io.carillon.config.listener.ListenerConfig;
 import io.netty.channel.ChannelHandler;
 
-/** Makes the handler for the socket of a datagram listener. */
+/** Creates the handler for a datagram listener's socket. */
 @FunctionalInterface
 public interface DatagramHandlers {
     /**
-     * The handler of the socket; it reads and writes {@code DatagramPacket}s.
+     * Creates the socket's handler, which reads and writes {@code DatagramPacket}s.
      *
-     * @param connections counts a client in and builds the pipeline of its connection, as for one
-     *     that was accepted; to be added to a channel of its own for each client. Shared
+     * @param connections a sharable handler to add to each client's own channel; it admits the
+     *     client and builds its pipeline, as for an accepted socket
      */
     ChannelHandler create(ListenerConfig listener, ChannelHandler connections);
 }

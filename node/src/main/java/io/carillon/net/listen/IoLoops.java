@@ -31,8 +31,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The event loops that all connections share, on threads {@code io-0}, {@code io-1} and so on. A
- * loop accepts, reads, writes and runs the transient sessions of its connections; it never blocks.
+ * The event loops that all connections share, on the threads {@code io-0}, {@code io-1} and so on.
+ * A loop accepts, reads, writes and runs the transient sessions of its connections. It never
+ * blocks.
  */
 public final class IoLoops implements AutoCloseable {
     private static final long STOP_TIMEOUT_SECONDS = 5;
@@ -75,7 +76,7 @@ public final class IoLoops implements AutoCloseable {
                         transport);
         for (int i = 0; i < started.loops.size(); i++) {
             String name = "io-" + i;
-            // A loop's thread starts with its first task, in any order: the number is the loop's.
+            // Threads start with their first task, in any order, so name each after its loop.
             started.loops.get(i).execute(() -> Thread.currentThread().setName(name));
         }
         return started;
@@ -131,17 +132,15 @@ public final class IoLoops implements AutoCloseable {
         return loops;
     }
 
-    /** What moves the bytes. */
     public IoTransport transport() {
         return transport.name();
     }
 
-    /** All loops as Netty wants them. */
     public EventLoopGroup group() {
         return group;
     }
 
-    /** Of connections to others. */
+    /** Returns the channel class for outgoing connections. */
     public Class<? extends Channel> clientChannel() {
         return transport.client();
     }
@@ -154,7 +153,7 @@ public final class IoLoops implements AutoCloseable {
         return transport.datagrams();
     }
 
-    /** Ends the loops once their tasks are done; gives up after five seconds. */
+    /** Stops the loops once their tasks are done, waiting for at most five seconds. */
     @Override
     public void close() {
         group.shutdownGracefully(0, STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)

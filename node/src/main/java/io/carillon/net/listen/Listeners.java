@@ -40,15 +40,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All places where clients connect, by TCP and what rests on it [MQTT-4.2.0-1] [MQTT3-7.1.1-1], or
- * by UDP. Certificates that change on disk are taken up within two seconds.
+ * All listeners for clients, over TCP and protocols on top of it [MQTT-4.2.0-1] [MQTT3-7.1.1-1], or
+ * over UDP. Certificates that change on disk are reloaded within two seconds.
  */
 @AnyThread
 public final class Listeners implements AutoCloseable {
-    /** Clients that all come back at once wait here; beyond it they try again after a second. */
+    /** The accept queue for a reconnect storm. Clients beyond it retry after a second. */
     private static final int BACKLOG = 4_096;
 
-    /** What the system keeps of datagrams until they are read; it may allow less. */
+    /** The requested socket buffer for unread datagrams. The system may allow less. */
     private static final int DATAGRAM_BUFFER_BYTES = 4 << 20;
 
     private static final int DATAGRAMS_PER_READ = 64;
@@ -91,9 +91,9 @@ public final class Listeners implements AutoCloseable {
     }
 
     /**
-     * Opens all listeners, in their order. Blocks until they accept.
+     * Opens all listeners in order, and blocks until they accept connections.
      *
-     * @throws ListenException if one of them cannot; then none is open
+     * @throws ListenException if one of them cannot be opened; then none is open
      */
     public static Listeners open(
             Collection<ListenerConfig> configs,
@@ -105,7 +105,8 @@ public final class Listeners implements AutoCloseable {
             throws ListenException {
         Listeners listeners = new Listeners(loops, limits, handlers, datagramHandlers, counts);
         try {
-            // All certificates first: a client must not get in before it is sure that all is well.
+            // Load all certificates first, so that no client connects to a node that then fails to
+            // start.
             List<ChannelSetup> setups = new ArrayList<>();
             for (ListenerConfig config : configs) {
                 setups.add(listeners.setup(config));
@@ -121,7 +122,7 @@ public final class Listeners implements AutoCloseable {
         return listeners;
     }
 
-    /** The listeners, in their order. */
+    /** Returns the listeners in order. */
     public List<BoundListener> bound() {
         return List.copyOf(bound);
     }
@@ -154,14 +155,16 @@ public final class Listeners implements AutoCloseable {
     }
 
     /**
-     * The certificate that a listener uses after it was to read it anew.
+     * The result of reloading a listener's certificate.
      *
-     * @param expiry when it ends
-     * @param error why it is still the old one, or null
+     * @param expiry when the certificate now in use expires
+     * @param error why the old one is still in use, or null
      */
     public record Reloaded(String listener, Instant expiry, @Nullable String error) {}
 
-    /** Reads all certificates and keys anew, changed or not. Blocks on their files. */
+    /**
+     * Reloads all certificates and keys, whether or not they have changed. Blocks on their files.
+     */
     public List<Reloaded> reloadCertificates() {
         List<Reloaded> all = new ArrayList<>();
         for (TlsContext each : contexts) {
@@ -172,8 +175,9 @@ public final class Listeners implements AutoCloseable {
     }
 
     /**
-     * Stops accepting; connections stay. Clients that send datagrams are not heard any more, and
-     * told when their connections end: their socket closes with the event loops.
+     * Stops accepting connections, but keeps the open ones. Datagram sockets stop reading. They
+     * stay open until the event loops stop, so that their clients can be told when their
+     * connections end.
      */
     @Override
     public void close() {
@@ -237,10 +241,9 @@ public final class Listeners implements AutoCloseable {
                 .channel(loops.serverChannel())
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .option(ChannelOption.SO_REUSEADDR, true)
-                // TCP_NODELAY is Netty's default for what is accepted: asking again would be
-                // another
-                // system call per connection. SO_KEEPALIVE finds dead peers of clients that ask for
-                // no keep-alive of MQTT's own.
+                // TCP_NODELAY is Netty's default for accepted sockets, and setting it would cost
+                // another system call per connection. SO_KEEPALIVE detects dead clients that have
+                // disabled MQTT's keep alive.
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .childOption(
                         ChannelOption.RECVBUF_ALLOCATOR,
@@ -251,7 +254,7 @@ public final class Listeners implements AutoCloseable {
                 .bind(address);
     }
 
-    /** One socket for all clients; {@code setup} is for the connection that each is given. */
+    /** Binds one socket for all clients. {@code setup} builds each client's connection. */
     private ChannelFuture bindDatagrams(
             ListenerConfig config, ChannelSetup setup, InetSocketAddress address)
             throws ListenException {
@@ -260,7 +263,7 @@ public final class Listeners implements AutoCloseable {
             handlers.add(dtls(config, config.tls().get()));
         }
         handlers.add(datagramHandlers.create(config, setup));
-        // A longer datagram is cut, and its packet malformed.
+        // A longer datagram is truncated, which makes its packet malformed.
         int bytes =
                 config.tls().isPresent()
                         ? DtlsContexts.RECEIVE_BYTES

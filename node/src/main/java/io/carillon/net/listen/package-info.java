@@ -1,12 +1,12 @@
 /**
- * Where clients come in: event loops, listening sockets, TLS and WebSocket. What a listener hands
- * on is a channel that carries plain MQTT bytes in {@code ByteBuf}s both ways, whatever lies below.
+ * Accepts clients: event loops, listening sockets, TLS and WebSocket. Whatever the transport, a
+ * listener provides a channel that carries plain MQTT bytes as {@code ByteBuf}s in both directions.
  *
- * <p>{@link io.carillon.net.listen.Listeners} binds all listeners or none. The pipeline of an
- * accepted channel, from the network upwards: {@code ProxyHeader} until that is read, where clients
- * come through proxies; {@code ClientHelloHandler}, replaced by {@code SslHandler}, and {@code
- * TlsOutcome} where the listener has TLS; {@code HttpServerCodec} and {@code WebSocketGate},
- * replaced by {@code WebSocketBytes}, where it speaks WebSocket; then the connection.
+ * <p>{@link io.carillon.net.listen.Listeners} binds all listeners or none. From the network
+ * upwards, an accepted channel's pipeline has: behind a proxy, {@code ProxyHeader} until the header
+ * is read; with TLS, {@code ClientHelloHandler} (replaced by {@code SslHandler}) and {@code
+ * TlsOutcome}; with WebSocket, {@code HttpServerCodec} and {@code WebSocketGate} (replaced by
+ * {@code WebSocketBytes}); and then the connection.
  */
 @NullMarked
 package io.carillon.net.listen;

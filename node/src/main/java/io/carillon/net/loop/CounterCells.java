@@ -4,12 +4,12 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
 /**
- * Numbers that one event loop adds to, without contention, and any thread reads. In memory they lie
- * apart from everything else: two loops that write to one cache line take it from each other with
- * each message, which costs more than all else that they do for it.
+ * Counters that one event loop updates without contention and any thread reads. They are padded
+ * against false sharing: two loops that write to one cache line would take it from each other for
+ * each message, which costs more than the rest of its processing.
  */
 final class CounterCells {
-    /** Two cache lines of longs: processors fetch them in pairs. */
+    /** Two cache lines of longs, because CPUs fetch lines in pairs. */
     private static final int APART = 16;
 
     private static final VarHandle CELL = MethodHandles.arrayElementVarHandle(long[].class);
@@ -20,7 +20,10 @@ final class CounterCells {
         cells = new long[APART + count + APART];
     }
 
-    /** Adds, and returns the sum. On the loop; a plain store, which others may see late. */
+    /**
+     * Adds to a counter and returns the sum. Called on the loop. It is a plain store, which other
+     * threads may see late.
+     */
     long add(int cell, long n) {
         cells[APART + cell] += n;
         return cells[APART + cell];

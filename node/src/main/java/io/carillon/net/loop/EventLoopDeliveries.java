@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The delivery loops of all event loops; the place in the list is the delivery loop's index. */
+/** The delivery loops of all event loops. A position in the list is a delivery loop's index. */
 @AnyThread
 public final class EventLoopDeliveries implements Backpressure.Loops {
     private final List<EventLoopDelivery> deliveryLoops;
@@ -59,7 +59,7 @@ public final class EventLoopDeliveries implements Backpressure.Loops {
         return new EventLoopDeliveries(deliveryLoops);
     }
 
-    /** As the router wants them. */
+    /** Returns them as the router's interface. */
     public List<DeliveryLoop> deliveryLoops() {
         return List.copyOf(deliveryLoops);
     }
@@ -73,7 +73,7 @@ public final class EventLoopDeliveries implements Backpressure.Loops {
         return sum;
     }
 
-    /** How long the slowest loop takes to get to a task, in nanoseconds. */
+    /** Measures how long the slowest loop takes to start a task. */
     public CompletableFuture<Long> delayNanos() {
 
         CompletableFuture<Long> slowest = CompletableFuture.completedFuture(0L);
@@ -89,7 +89,7 @@ public final class EventLoopDeliveries implements Backpressure.Loops {
         return slowest;
     }
 
-    /** From now on this one hears of all packets, or nobody. */
+    /** Sets the watcher of all packets, or removes it if it is null. */
     public void watch(@Nullable Watcher watcher) {
         deliveryLoops.forEach(deliveryLoop -> deliveryLoop.watch(watcher));
     }
@@ -146,13 +146,13 @@ public final class EventLoopDeliveries implements Backpressure.Loops {
         throw new IllegalArgumentException(loop + " serves no connections");
     }
 
-    /** From now on clients are refused, or not, and publishers pause, or don't. */
+    /** Sets whether new clients are refused, and whether publishers are paused. */
     public void shedLoad(boolean refuseClients, boolean pausePublishers) {
         refusing = refuseClients;
         pausing = pausePublishers;
     }
 
-    /** True while nobody should be let in: the node has too much to do. */
+    /** Returns true while the node is overloaded and refuses new clients. */
     public boolean refusesClients() {
         return refusing;
     }
@@ -162,7 +162,9 @@ public final class EventLoopDeliveries implements Backpressure.Loops {
         return pausing;
     }
 
-    /** True while publishers should pause: some loop cannot follow, or the node as a whole. */
+    /**
+     * Returns true while publishers should pause, because a loop or the whole node can't keep up.
+     */
     @Override
     public boolean congested() {
         if (pausing) {

@@ -22,12 +22,12 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event loop with the transient sessions of its connections. What other threads publish waits in
- * its inbox and is handed out in one go; what its own connections publish is handed out at once.
- * Connections that were written to are flushed together at the end of the turn.
+ * An event loop with the transient sessions of its connections. Messages from other threads wait in
+ * its inbox and are delivered in a batch; those from its own connections are usually delivered at
+ * once. Connections that were written to are flushed together at the end of the turn.
  *
- * <p>The inbox is bounded by its publishers: above the limit {@link #congested} is true and they
- * stop reading.
+ * <p>Backpressure bounds the inbox: above the limit, {@link #congested} is true and publishers stop
+ * reading.
  */
 @AnyThread
 public final class EventLoopDelivery implements DeliveryLoop {
@@ -60,7 +60,7 @@ public final class EventLoopDelivery implements DeliveryLoop {
     private @Nullable Backpressure backpressure;
     private volatile @Nullable RetainedConflicts conflicts;
 
-    /** The time of this turn, once something is written in it and somebody has asked. */
+    /** The cached time of this turn, once something has been written and the time was requested. */
     private long turnMillis = NOT_READ;
 
     public EventLoopDelivery(int index, EventLoop loop, long inboxBytesMax, LoopMemory memory) {
@@ -136,7 +136,7 @@ public final class EventLoopDelivery implements DeliveryLoop {
         return counts;
     }
 
-    /** Who hears of the packets of this loop's connections; nearly always nobody. */
+    /** Returns the watcher of this loop's packets, which is usually null. */
     public @Nullable Watcher watcher() {
         return watcher;
     }
@@ -159,7 +159,7 @@ public final class EventLoopDelivery implements DeliveryLoop {
         return latencies;
     }
 
-    /** Runs a task on the loop, in order; forgets it if the loop has ended: nobody is there. */
+    /** Runs a task on the loop, in order. It is dropped if the loop has stopped. */
     public void post(Runnable task) {
         try {
             loop.execute(task);
@@ -168,25 +168,25 @@ public final class EventLoopDelivery implements DeliveryLoop {
         }
     }
 
-    /** Runs a task once all that was handed to this loop so far is flushed. */
+    /** Runs a task once everything delivered to this loop so far is flushed. */
     public void postAfterFlush(Runnable task) {
-        // Twice: the tasks that wait have yet to post their flush.
+        // Posted twice, because the queued tasks have yet to post their flush.
         post(() -> post(task));
     }
 
-    /** Flushes it when the turn ends; to be called once per turn and writer. */
+    /** Schedules a writer's flush for the end of the turn. Call it once per turn and writer. */
     @OnEventLoop
     public void flushLater(TurnWriter writer) {
         if (unflushed.isEmpty()) {
-            // Runs after the reads of this turn and the tasks that wait.
+            // Runs after this turn's reads and the queued tasks.
             post(flush);
         }
         unflushed.add(writer);
     }
 
     /**
-     * The time by which messages expire, read once for all that leave at the end of this turn: a
-     * reading for each would be a twentieth of its cost.
+     * Returns the time for message expiry, read once per turn. Reading the clock for each message
+     * would be 5 % of its cost.
      */
     @OnEventLoop
     public long earliestMillis(TimeOfDay clock) {
@@ -194,7 +194,7 @@ public final class EventLoopDelivery implements DeliveryLoop {
             return turnMillis;
         }
         long now = clock.earliestMillis();
-        if (!unflushed.isEmpty()) { // else nothing would end this turn
+        if (!unflushed.isEmpty()) { // otherwise no flush would reset it
             turnMillis = now;
         }
         return now;
@@ -230,7 +230,7 @@ public final class EventLoopDelivery implements DeliveryLoop {
         }
         for (Target[] chunk : targets.chunks()) {
             for (Target target : chunk) {
-                // No message of its own to a subscription with no local [MQTT-3.8.3-3].
+                // A No Local subscription does not get its client's own messages [MQTT-3.8.3-3].
                 Target wanted = target.forPublisher(publication.publisherId());
                 if (wanted != null && wanted.subscriber() instanceof LoopSubscriber subscriber) {
                     subscriber.deliver(publication, wanted);

@@ -7,9 +7,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue from other threads to a loop: they push, the loop takes all at once. What one thread
- * pushes comes out in its order. Each entry carries the bytes of all below it, so that the sum is
- * known without a second counter. No lock; bounded by those who push, who look at {@link #bytes}.
+ * A lock-free queue from other threads to a loop, which takes all items at once. Each thread's
+ * items keep their order. Each entry stores the cumulative bytes, so the total needs no second
+ * counter. Producers bound it by checking {@link #bytes}.
  */
 final class Inbox<T> {
     private static final class Entry<T> {
@@ -24,7 +24,10 @@ final class Inbox<T> {
 
     private final AtomicReference<@Nullable Entry<T>> top = new AtomicReference<>();
 
-    /** Adds an item; returns true if there was none: then the loop has to be woken. Any thread. */
+    /**
+     * Adds an item. Returns true if the queue was empty, so that the loop has to be woken.
+     * Thread-safe.
+     */
     boolean push(T item, int bytes) {
         Entry<T> entry = new Entry<>(item);
         Entry<T> below;
@@ -36,9 +39,10 @@ final class Inbox<T> {
         return below == null;
     }
 
-    /** Takes out all items, in order. On the loop. */
+    /** Removes all items, in order. Called on the loop. */
     void drain(Consumer<T> action) {
-        // Entries are only read: writing to one would take it from the cache of its maker first.
+        // Entries are only read, because a write would first have to take the cache line from the
+        // producer.
         List<T> newestFirst = new ArrayList<>();
         for (Entry<T> entry = top.getAndSet(null); entry != null; entry = entry.next) {
             newestFirst.add(entry.item);
@@ -52,7 +56,7 @@ final class Inbox<T> {
         return top.get() == null;
     }
 
-    /** The bytes of all items that wait. Any thread. */
+    /** Returns the size of all queued items. Thread-safe. */
     long bytes() {
         Entry<T> entry = top.get();
         return entry == null ? 0 : entry.bytes;

@@ -31,12 +31,15 @@ public final class Latencies {
         this.ticker = ticker;
     }
 
-    /** Whether the message at hand is one to be timed. */
+    /** Returns true if the current message should be timed. */
     public boolean isDue() {
         return messages.add(0, 1) % TIMED_OF == 1;
     }
 
-    /** Now, as {@link Message#arrival} has it: in microseconds, begins anew after 71 minutes. */
+    /**
+     * Returns the current time in the format of {@link Message#arrival}: microseconds, wrapping
+     * after 71 minutes.
+     */
     public static int moment(Ticker ticker) {
         return (int) TimeUnit.NANOSECONDS.toMicros(ticker.nanoTime()) | 1;
     }
@@ -48,12 +51,12 @@ public final class Latencies {
                 : TimeUnit.MICROSECONDS.toNanos(Integer.toUnsignedLong(micros));
     }
 
-    /** A message that arrived then is written to a subscriber. */
+    /** Records that a message with that arrival time is written to a subscriber. */
     public void delivered(int arrival) {
         deliveries.add(nanosSince(arrival));
     }
 
-    /** A message that arrived then is acknowledged. */
+    /** Records that a message with that arrival time is acknowledged. */
     public void acknowledged(int arrival) {
         acknowledgements.add(nanosSince(arrival));
     }

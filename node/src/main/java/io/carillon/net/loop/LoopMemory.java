@@ -7,18 +7,18 @@ import io.netty.buffer.ByteBufAllocatorMetric;
 import io.netty.buffer.ByteBufAllocatorMetricProvider;
 
 /**
- * Accounts for the memory that the clients of one event loop hold together. Each has limits of its
- * own; this one holds when very many use theirs up at once.
+ * Accounts for the combined memory of one event loop's clients. Each client has its own limits;
+ * these apply when very many reach theirs at once.
  */
 @OnEventLoop
 public final class LoopMemory {
-    /** Queues may take that part of the heap, all loops together. */
+    /** The queues of all loops may use 1/n of the heap. */
     private static final int QUEUES_PART = 4;
 
-    /** Packets that clients have begun may take that part of what buffers may. */
+    /** Incomplete packets may use 1/n of the buffer memory. */
     private static final int UNFINISHED_PART = 4;
 
-    /** A single packet may take that part; the configuration sees to it. */
+    /** A single packet may use 1/n of it, which the configuration enforces. */
     private static final int PACKET_PART = 8;
 
     private static final long ONE_PACKET_BYTES = 8 << 20;
@@ -41,9 +41,9 @@ public final class LoopMemory {
         this.bufferBytesMax = bufferBytesMax;
     }
 
-    /** The share of one loop in a process with so many. */
+    /** Creates one loop's share, given the number of loops. */
     public static LoopMemory share(long heap, long buffers, int loops) {
-        // Where memory is little, one packet as large as may be has room at each loop all the same.
+        // Even with little memory, each loop must fit one packet of the maximum size.
         long unfinished =
                 Math.max(
                         buffers / UNFINISHED_PART / loops,
@@ -73,22 +73,22 @@ public final class LoopMemory {
         return tight || lookaheadBytes > unfinishedBytesMax / 2;
     }
 
-    /** Packets of which not all has come take so many bytes more, or less. */
+    /** Accounts for a change in the bytes of incomplete packets. */
     public void unfinished(long bytes) {
         unfinishedBytes += bytes;
     }
 
-    /** True while nobody should send more of a packet that is not whole. */
+    /** Returns true while incomplete packets exceed their limit. */
     public boolean unfinishedFull() {
         return unfinishedBytes > unfinishedBytesMax;
     }
 
-    /** True while no more messages should wait for clients. */
+    /** Returns true while no more messages should be queued for clients. */
     public boolean queuesFull() {
         return queues.isFull();
     }
 
-    /** Looks how much the buffers of the process take; once per turn. */
+    /** Checks the process's buffer usage. Called once per turn. */
     void look(ByteBufAllocator allocator) {
         if (allocator instanceof ByteBufAllocatorMetricProvider provider) {
             ByteBufAllocatorMetric metric = provider.metric();
@@ -99,7 +99,10 @@ public final class LoopMemory {
         }
     }
 
-    /** True while buffers take most of what they may: nobody should fill up more than a few. */
+    /**
+     * Returns true while buffer memory is nearly exhausted, so that no client should fill more than
+     * a few buffers.
+     */
     @AnyThread
     public boolean tight() {
         return tight;

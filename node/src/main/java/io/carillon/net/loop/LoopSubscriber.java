@@ -6,11 +6,11 @@ import io.carillon.shard.api.Publication;
 import io.carillon.topic.Subscriber;
 import io.carillon.topic.Target;
 
-/** A subscriber that lives on a delivery loop's loop. */
+/** A subscriber that lives on an event loop. */
 @OnEventLoop
 public interface LoopSubscriber extends Subscriber {
 
-    /** Takes a message that one of its subscriptions matches. */
+    /** Delivers a message that matches one of its subscriptions. */
     void deliver(Publication publication, Target target);
 
     /** The subscriber's last message on the topic may not be the retained one. */

@@ -1,36 +1,36 @@
 package io.carillon.net.loop;
 
-/** The counters of event loops, beside packets. Each but the last only ever grows. */
+/** The event loops' counters, apart from packets. All but the last only increase. */
 public enum NetCount {
     CONNECTIONS_OPENED,
     CONNECTIONS_CLOSED,
     CONNECTS_ACCEPTED,
-    /** Clients that were let in and have gone. */
+    /** Accepted clients that have disconnected. */
     CLIENTS_GONE,
     CONNECTS_REFUSED,
     CONNECTS_UNAVAILABLE,
-    /** No CONNECT came, or its authentication took too long. */
+    /** No CONNECT arrived in time, or its authentication took too long. */
     CONNECT_TIMEOUTS,
     KEEP_ALIVE_TIMEOUTS,
-    /** Clients whose proof of who they are ended, such as a token, or was withdrawn. */
+    /** Clients whose credentials, such as a token, expired or were revoked. */
     PROOFS_EXPIRED,
     TAKEOVERS,
-    /** Packets that cannot be parsed, and such that the protocol forbids. */
+    /** Packets that are malformed or violate the protocol. */
     PROTOCOL_ERRORS,
-    /** Clients sent away since packets that were not whole took too much memory. */
+    /** Clients disconnected because incomplete packets took too much memory. */
     UNFINISHED_PACKETS,
-    /** Packets that the server failed to handle: a fault of its own. */
+    /** Packets that the broker failed to handle because of an internal error. */
     FAILURES,
     BYTES_RECEIVED,
     BYTES_SENT,
-    /** PUBLISHes of clients that may not publish there. */
+    /** PUBLISH packets that the client was not authorized to send. */
     PUBLISHES_NOT_AUTHORIZED,
     /** Temporary rejections that only the application can retry, if its library reports them. */
     REJECTIONS_BY_REASON_CODE,
     SUBSCRIPTIONS_NOT_AUTHORIZED,
-    /** Of a filter that is none, has too many levels, or is of a kind that is switched off. */
+    /** Filters that are invalid, have too many levels, or use a disabled feature. */
     SUBSCRIPTIONS_NOT_SUPPORTED,
-    /** Of clients whose session ends with the connection, and which have as many as they may. */
+    /** Subscriptions of transient sessions that exceed their limit. */
     SUBSCRIPTIONS_TOO_MANY,
     AUTO_SUBSCRIPTIONS,
     SHARED_REASSIGNED,
@@ -39,17 +39,17 @@ public enum NetCount {
     DROPPED_EXPIRED,
     DROPPED_TOO_LARGE,
     DROPPED_SLOW_READER,
-    /** Of topics that the client may no longer get. */
+    /** Messages on topics that the client is no longer authorized to receive. */
     DROPPED_NOT_ALLOWED,
     /** Those of them under an ACL that filters at delivery. */
     FILTERED,
     DROPPED_POISON_TOPIC,
     READERS_OVERTAKEN,
     SLOW_READERS_DISCONNECTED,
-    /** Times that reading from a publisher stopped because its targets could not follow. */
+    /** Times that reading from a publisher paused because its receivers could not keep up. */
     PUBLISHERS_PAUSED,
-    /** Times that it stopped because its client published more than it may. */
+    /** Times that it paused because the client exceeded its rate limit. */
     PUBLISHERS_THROTTLED,
-    /** QoS 1 and 2 messages on their way to transient sessions, unacknowledged: as many now. */
+    /** The current number of unacknowledged QoS 1 and 2 messages to transient sessions. */
     IN_FLIGHT
 }

@@ -1,6 +1,9 @@
 package io.carillon.net.loop;
 
-/** The counts of one event loop: it alone adds, without contention; any thread reads. */
+/**
+ * One event loop's counters. Only that loop updates them, without contention, and any thread may
+ * read them.
+ */
 @SuppressWarnings("EnumOrdinal") // the index of an array that never leaves this object
 public final class NetCounts {
     private final CounterCells counts = new CounterCells(NetCount.values().length);

@@ -19,12 +19,12 @@ import io.carillon.mqtt.packet.Unsuback;
 import io.carillon.mqtt.packet.Unsubscribe;
 
 /**
- * The packets of one event loop in one direction: it alone adds, without contention; any thread
- * reads.
+ * One event loop's packet counters for one direction. Only that loop updates them, without
+ * contention, and any thread may read them.
  */
 @SuppressWarnings("EnumOrdinal") // the index of an array that never leaves this object
 public final class PacketCounts {
-    /** The kinds that are counted apart. */
+    /** The kinds that are counted separately. */
     public enum Kind {
         PUBLISH_QOS_0("publish"),
         PUBLISH_QOS_1("publish"),
@@ -87,7 +87,7 @@ public final class PacketCounts {
 
     private final CounterCells cells = new CounterCells(PAYLOAD_BYTES + 1);
 
-    /** One packet more. On the loop. */
+    /** Counts a packet. Called on the loop. */
     public void add(Packet packet) {
         if (packet instanceof Publish publish) {
             cells.add(publish.qos().level(), 1);

@@ -6,14 +6,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The timeouts of one event loop: never early, and at most a quarter of a second late. Nearly every
- * timeout is cleared or put off before it comes, so both must be cheap: an entry is its owner and
- * is chained into a ring of slots, which allocates and sorts nothing. The loop looks at one slot
- * after the other while there are entries.
+ * A timer wheel for one event loop. A timeout is never early, and at most 250 ms late. Nearly every
+ * timeout is cleared or postponed before it fires, so both must be cheap: the owner itself is the
+ * entry, linked into a ring of slots without allocation or sorting. The loop advances through the
+ * slots while there are entries.
  */
 @OnEventLoop
 public final class Timeouts {
-    /** Something that can time out; it is set for one moment at a time. */
+    /** Something that can time out. It has at most one deadline at a time. */
     public abstract static class Entry {
         private static final long NOT_SET = 0;
 
@@ -21,13 +21,13 @@ public final class Timeouts {
         private @Nullable Entry before;
         private @Nullable Entry behind;
 
-        /** The time is over. The entry is not set any more, and may be set again. */
+        /** Called at the deadline. The entry is no longer set, and may be set again. */
         protected abstract void timedOut();
     }
 
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    /** A power of two. An entry for later than one round is passed over until its round. */
+    /** A power of two. An entry that is due in a later round is skipped until then. */
     private static final int SLOTS = 256;
 
     /** Ten years; a longer delay counts as that, so that sums cannot overflow. */
@@ -47,7 +47,7 @@ public final class Timeouts {
         this.originNanos = loop.ticker().nanoTime();
     }
 
-    /** Sets an entry, in place of what it was set to. */
+    /** Sets an entry's deadline, replacing an earlier one. */
     public void set(Entry entry, long delayNanos) {
         clear(entry);
         long now = nowNanos();
@@ -79,7 +79,7 @@ public final class Timeouts {
             takeDue(slot(each));
         }
         try {
-            // One by one: what times out may clear others.
+            // One at a time, because an entry that times out may clear others.
             for (Entry entry = due; entry != null; entry = due) {
                 clear(entry);
                 entry.timedOut();
@@ -116,7 +116,7 @@ public final class Timeouts {
         return entry;
     }
 
-    @SuppressWarnings("ReferenceEquality") // the very entry that is on top
+    @SuppressWarnings("ReferenceEquality") // identity with the head of the list
     private void unlink(Entry entry) {
         Entry before = entry.before;
         Entry behind = entry.behind;

@@ -3,7 +3,7 @@ package io.carillon.net.loop;
 import io.carillon.loop.OnEventLoop;
 import io.netty.buffer.ByteBufAllocator;
 
-/** Gathers what is written in a turn of a loop, and sends it when the turn ends. */
+/** Collects a turn's writes, and sends them when the turn ends. */
 @OnEventLoop
 public interface TurnWriter {
 

@@ -1,10 +1,10 @@
 /**
- * An event loop and what its connections share: the inbox of what other threads publish, the flush
- * at the end of a turn, timeouts, memory in common, back-pressure and counts.
+ * An event loop and what its connections share: the inbox for messages from other threads, the
+ * flush at the end of a turn, timeouts, memory limits and counters.
  *
- * <p>{@link io.carillon.net.loop.EventLoopDelivery} has all of it; {@link
- * io.carillon.net.loop.EventLoopDeliveries} are those of a node. A connection belongs to one
- * delivery loop for its life.
+ * <p>{@link io.carillon.net.loop.EventLoopDelivery} holds all of these, and {@link
+ * io.carillon.net.loop.EventLoopDeliveries} are those of a node. A connection stays on one loop for
+ * its lifetime.
  */
 @NullMarked
 package io.carillon.net.loop;

@@ -13,16 +13,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The acknowledgements that a client waits for. Outcomes come in any order and on any thread;
- * PUBACK and PUBREC leave in the order of the PUBLISHes [MQTT-4.6.0-2] [MQTT-4.6.0-3]
- * [MQTT3-4.6.0-2] [MQTT3-4.6.0-3]. Bounded by the receive maximum.
+ * The acknowledgements that a client is waiting for. Outcomes arrive in any order and on any
+ * thread, but PUBACK and PUBREC are sent in the order of the PUBLISH packets [MQTT-4.6.0-2]
+ * [MQTT-4.6.0-3] [MQTT3-4.6.0-2] [MQTT3-4.6.0-3]. Bounded by the Receive Maximum.
  */
 final class AckQueue extends Timeouts.Entry {
-    /** Writes what is due. On the event loop. */
+    /** Writes the acknowledgements. Called on the event loop. */
     interface Sink {
         void acknowledge(int packetId, QoS qos, PublishOutcome outcome);
 
-        /** An outcome has been missing for longer than it may. On the event loop. */
+        /** An outcome has not arrived within the timeout. Called on the event loop. */
         void overdue();
 
         /** Whether the client resends rejected messages in order. Any thread. */
@@ -53,7 +53,7 @@ final class AckQueue extends Timeouts.Entry {
         this.timeoutMillis = timeoutMillis;
     }
 
-    /** Acknowledges a PUBLISH whose outcome is known, as soon as those before it are. */
+    /** Acknowledges a PUBLISH whose outcome is known, after all earlier ones. */
     void answer(int packetId, QoS qos, PublishOutcome outcome) {
         if (pending.isEmpty()) {
             sink.acknowledge(packetId, qos, outcome);
@@ -64,7 +64,9 @@ final class AckQueue extends Timeouts.Entry {
         }
     }
 
-    /** Acknowledges a PUBLISH once it has its outcome, which may have come while it was routed. */
+    /**
+     * Acknowledges a PUBLISH once it has an outcome, which may already have arrived during routing.
+     */
     void await(PendingAck ack) {
         pending.add(ack);
         watch();
@@ -81,7 +83,8 @@ final class AckQueue extends Timeouts.Entry {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // the very acknowledgement that was first before
+    @SuppressWarnings(
+            "ReferenceEquality") // identity with the acknowledgement that was first before
     @Override
     protected void timedOut() {
         PendingAck first = pending.peek();
@@ -143,13 +146,14 @@ final class AckQueue extends Timeouts.Entry {
         unsent = null;
     }
 
-    /** An outcome has come. */
+    /** Called when an outcome has arrived. */
     @AnyThread
     void advance() {
         if (deliveryLoop.loop().inEventLoop()) {
             drain();
         } else if (woken.compareAndSet(false, true)) {
-            // One commit has many outcomes: a loop woken by the first would write a few at a time.
+            // One commit yields many outcomes. A loop woken by the first would write only a few at
+            // a time.
             ThreadLoop.afterTask(() -> deliveryLoop.post(this::wake));
         }
     }
@@ -159,14 +163,14 @@ final class AckQueue extends Timeouts.Entry {
         drain();
     }
 
-    /** Forgets all: the connection is closed. */
+    /** Discards all pending acknowledgements when the connection closes. */
     void clear() {
         cleared = true;
         pending.clear();
         deliveryLoop.timeouts().clear(this);
     }
 
-    /** True once the connection is closed. Any thread. */
+    /** Returns true once the connection is closed. Thread-safe. */
     boolean isCleared() {
         return cleared;
     }

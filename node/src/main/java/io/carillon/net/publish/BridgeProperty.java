@@ -4,7 +4,7 @@ import io.carillon.mqtt.packet.MessageProperties;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** The user property that messages have which a bridge of a Carillon passes on. */
+/** The user property that marks messages forwarded by a Carillon bridge. */
 public final class BridgeProperty {
     public static final String NAME = "carillon-bridge";
 

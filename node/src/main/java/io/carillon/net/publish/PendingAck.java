@@ -54,7 +54,7 @@ final class PendingAck implements Receipt {
         return qos;
     }
 
-    /** The outcome, or null while it is open. */
+    /** Returns the outcome, or null while it is pending. */
     @Nullable PublishOutcome outcome() {
         return outcome;
     }

@@ -50,11 +50,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles a client's PUBLISH: checked, allowed, routed, acknowledged.
+ * Handles a client's PUBLISH: checks, authorizes, routes and acknowledges it.
  *
- * <p>A message without permission is dropped. A 5.0 client is told so by 0x87; others get the usual
- * acknowledgement [MQTT3-3.3.5-2]: closing the connection instead would make the client come back
- * and try again for ever.
+ * <p>An unauthorized message is dropped. An MQTT 5.0 client gets 0x87, and others get the usual
+ * acknowledgement [MQTT3-3.3.5-2]. Closing the connection instead would make the client reconnect
+ * and retry forever.
  */
 @OnEventLoop
 public final class PublishFlow implements AckQueue.Sink {
@@ -82,8 +82,8 @@ public final class PublishFlow implements AckQueue.Sink {
     private boolean riskLogged;
 
     /**
-     * Whether the first message came from a bridge; null before. Released bridges drop what is
-     * refused by a quota, and send again what met an error.
+     * Whether the first message came from a bridge, or null before that. Released bridges drop a
+     * message that a quota refuses, but resend one that meets an error.
      */
     private @Nullable Boolean isBridge;
 
@@ -239,7 +239,7 @@ public final class PublishFlow implements AckQueue.Sink {
         }
     }
 
-    /** A repeat is answered in its turn, and not published again [MQTT-4.3.3-10]. */
+    /** A retransmission is acknowledged in order, but not published again [MQTT-4.3.3-10]. */
     private void repeated(int packetId) {
         if (!acks.isPending(packetId, QoS.EXACTLY_ONCE)) {
             acks.answer(packetId, QoS.EXACTLY_ONCE, STORED);
@@ -428,7 +428,7 @@ public final class PublishFlow implements AckQueue.Sink {
         acks.answer(packet.packetId(), packet.qos(), DENIED);
     }
 
-    /** The message is stored and handed over wherever it must be, or will not be. */
+    /** Acknowledges a message that has been stored and delivered everywhere, or has failed. */
     @Override
     public void acknowledge(int packetId, QoS qos, PublishOutcome outcome) {
         pacing.acknowledged(packetId);
@@ -474,7 +474,8 @@ public final class PublishFlow implements AckQueue.Sink {
     }
 
     /**
-     * What is not stored in time is not acknowledged: the client sends it again when it is back.
+     * Closes the connection without acknowledging a message that was not stored in time, so that
+     * the client resends it after reconnecting.
      */
     @Override
     public void overdue() {

@@ -78,7 +78,7 @@ final class PublishRoute {
                 .filter(each -> (allowed & bit(each.qos(), each.retain())) != 0);
     }
 
-    /** Whom a message is for at this moment. */
+    /** Returns the topic's current subscribers. */
     Match match(TopicTrie topics) {
         LiveMatch live = match;
         if (live == null) {

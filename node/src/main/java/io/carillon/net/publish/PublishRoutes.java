@@ -9,8 +9,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topics that a client published to of late, at most {@value #SLOTS}, without very long ones: a
- * new one takes the place of the one with the same hash. Nothing for clients that don't publish.
+ * Caches up to {@value #SLOTS} topics that a client has recently published to, except very long
+ * ones. A new topic replaces the one with the same hash. Allocated at the first PUBLISH.
  */
 @OnEventLoop
 final class PublishRoutes {
@@ -31,7 +31,7 @@ final class PublishRoutes {
         long now = access.generation();
         @Nullable PublishRoute[] slots = routes;
         if (slots == null || generation != now) {
-            // What was allowed then may not be so now.
+            // The permissions may have changed.
             slots = new @Nullable PublishRoute[SLOTS];
             routes = slots;
             generation = now;

@@ -26,7 +26,7 @@ final class PublishThrottle extends Timeouts.Entry {
         this.limiter = rate.newLimiter();
     }
 
-    /** A message of that size has come: the next one may have to wait. */
+    /** Counts a message of that size, and pauses reading if it exceeds the limit. */
     void published(int bytes) {
         long now = connection.deliveryLoop().loop().ticker().nanoTime();
         long early = limiter.borrow(1, bytes, now);

@@ -14,8 +14,8 @@ import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * MQTT 5.0 as all links of a gateway speak it. One codec serves them all, as the broker writes
- * whole packets and neither side uses topic aliases: nothing is left in it between two packets.
+ * The MQTT 5.0 codec for all links of a gateway. One instance can serve them all, because it keeps
+ * no state between packets: the broker writes whole packets, and neither side uses topic aliases.
  */
 @OnEventLoop
 final class Codec {

@@ -21,14 +21,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the broker's messages to a client, one after the other: a packet that wants an answer is
- * sent again until it comes, 6.13, and the next one waits. The broker gives no more QoS 1 and 2
- * messages than a window. Of QoS 0 it gives no more while these take too many bytes, and to a
- * client that sleeps all: then the oldest go.
+ * Sends the broker's messages to a client one at a time. A packet that needs a response is
+ * retransmitted until that arrives (6.13), and the next one waits. The broker's window limits QoS 1
+ * and 2 messages. QoS 0 messages have a byte limit: the broker holds them back for an active
+ * client, and the oldest are dropped for a sleeping one.
  */
 @OnEventLoop
 final class Deliveries extends Timeouts.Entry {
-    /** How often a client is told the id of one message's topic. */
+    /** How often a message's topic is registered with the client before the message is dropped. */
     private static final int REGISTRATIONS_MAX = 3;
 
     private final SnClient client;
@@ -36,17 +36,17 @@ final class Deliveries extends Timeouts.Entry {
     /** PUBLISH and PUBREL. */
     private final Deque<Packet> waiting = new ArrayDeque<>(2);
 
-    /** Of QoS 0 messages among these. */
+    /** The size of the QoS 0 messages among these. */
     private int heldBytes;
 
-    /** What is being sent, and the packet that the client has to answer for it; or null. */
+    /** The packet being delivered, and the one sent for it that awaits a response; or null. */
     private @Nullable Packet current;
 
     private @Nullable SnPacket sent;
     private int resent;
     private int registrations;
 
-    /** A QoS 2 message that the client has, and the broker has yet to release; or 0. */
+    /** A QoS 2 message that the client has received and the broker has not released yet, or 0. */
     private int unreleased;
 
     private boolean paused;
@@ -66,7 +66,7 @@ final class Deliveries extends Timeouts.Entry {
                 dropOldest();
             }
         } else if (packet.packetId() == unreleased) {
-            client.toBroker(new Pubrec(unreleased)); // another link did not hear it
+            client.toBroker(new Pubrec(unreleased)); // the previous link missed it
         } else if (!isCurrent(packet.packetId())) {
             waiting.add(packet);
         }
@@ -101,7 +101,7 @@ final class Deliveries extends Timeouts.Entry {
         }
     }
 
-    /** True for a QoS 0 message, which then no longer counts as held. */
+    /** Returns true for a QoS 0 message, and stops counting its bytes. */
     private boolean isOpen(@Nullable Packet packet) {
         if (packet instanceof Publish publish && publish.qos() == QoS.AT_MOST_ONCE) {
             heldBytes -= publish.message().bytes();
@@ -110,7 +110,10 @@ final class Deliveries extends Timeouts.Entry {
         return false;
     }
 
-    /** The client has another link: that brings again what this one's session has not heard of. */
+    /**
+     * Discards the unsent QoS 1 and 2 packets when the client gets a new link, on which the session
+     * resends them.
+     */
     void relinked() {
         waiting.removeIf(
                 each -> !(each instanceof Publish publish) || publish.qos().acknowledged());
@@ -118,13 +121,13 @@ final class Deliveries extends Timeouts.Entry {
 
     // To the client.
 
-    /** The client sleeps: nothing is sent. */
+    /** Stops sending while the client sleeps. */
     void pause() {
         paused = true;
         client.timeouts().clear(this);
     }
 
-    /** The client listens. */
+    /** Resumes sending when the client wakes. */
     void resume() {
         paused = false;
         answers = 0;
@@ -136,17 +139,17 @@ final class Deliveries extends Timeouts.Entry {
         }
     }
 
-    /** True while QoS 0 messages for the client take as many bytes as they may. */
+    /** Returns true while the client's QoS 0 messages are at their byte limit. */
     boolean isFull() {
         return heldBytes >= client.settings().heldBytesMax();
     }
 
-    /** True if the client has all that is here for it. */
+    /** Returns true if nothing is queued or in flight. */
     boolean isIdle() {
         return sent == null && current == null && unreleased == 0 && waiting.isEmpty();
     }
 
-    /** How many packets the client has answered since it listens. */
+    /** Returns how many packets the client has acknowledged since it woke. */
     int answers() {
         return answers;
     }
@@ -192,13 +195,13 @@ final class Deliveries extends Timeouts.Entry {
         }
     }
 
-    /** The client gets the topic's id before the message, 6.10. */
+    /** Registers the topic's ID with the client before the message (6.10). */
     private void tellTopic(String topic) {
         int id = client.topics().register(topic);
         if (id == 0 || registrations++ == REGISTRATIONS_MAX) {
             giveUp();
         } else {
-            // REGACK comes with both numbers: one says it all.
+            // REGACK repeats both numbers, so the topic ID can serve as the message ID.
             sendAndWait(new SnPacket.Register(id, id, topic));
         }
     }
@@ -233,15 +236,15 @@ final class Deliveries extends Timeouts.Entry {
         waitForAnswer();
     }
 
-    // The client answers.
+    // Responses from the client.
 
     void answered(SnPacket.Regack packet) {
         if (sent instanceof SnPacket.Register told && told.topicId() == packet.topicId()) {
             switch (packet.code()) {
                 case ACCEPTED -> client.learns(packet.topicId());
-                case CONGESTION -> {} // it is told again
+                case CONGESTION -> {} // it is retransmitted
                 case INVALID_TOPIC_ID, NOT_SUPPORTED -> {
-                    // It does not want what has this topic, 6.10.
+                    // The client refuses messages on this topic (6.10).
                     giveUp();
                     answered();
                 }
@@ -249,7 +252,7 @@ final class Deliveries extends Timeouts.Entry {
         }
     }
 
-    /** The client knows an id by now: it need not be told it any more. */
+    /** Ends a pending registration, because the client has learned the ID. */
     void known(int topicId) {
         if (sent instanceof SnPacket.Register told && told.topicId() == topicId) {
             answered();
@@ -267,10 +270,11 @@ final class Deliveries extends Timeouts.Entry {
                 packet.code() == ReturnCode.INVALID_TOPIC_ID
                         && message.topic() instanceof SnTopic.Registered;
         if (packet.code() == ReturnCode.CONGESTION) {
-            return; // it is sent again
+            return; // it is retransmitted
         }
         if (packet.code() == ReturnCode.NOT_SUPPORTED && (resent > 0 || message.dup())) {
-            sendAndWait(message.withDup(false)); // perhaps it only knows no DUP, as RIOT's emcute
+            sendAndWait(
+                    message.withDup(false)); // it may only lack support for DUP, like RIOT's emcute
             return;
         }
         if (packet.code() == ReturnCode.ACCEPTED) {
@@ -290,7 +294,7 @@ final class Deliveries extends Timeouts.Entry {
             client.toBroker(new Pubrec(msgId));
             answered();
         } else if (unreleased != msgId) {
-            // PUBREL was lost, or the exchange is long over.
+            // PUBREL was lost, or the exchange ended long ago.
             client.send(new SnPacket.Pubrel(msgId));
         }
     }
@@ -310,7 +314,7 @@ final class Deliveries extends Timeouts.Entry {
         next();
     }
 
-    /** The client does not get the current message; the broker is done with it. */
+    /** Drops the current message, and completes it towards the broker. */
     private void giveUp() {
         if (current instanceof Publish publish) {
             client.counts().dropped().increment();
@@ -327,7 +331,7 @@ final class Deliveries extends Timeouts.Entry {
         current = null;
     }
 
-    /** The client is gone. */
+    /** Stops when the client has left. */
     void end() {
         paused = true;
         client.timeouts().clear(this);

@@ -8,11 +8,11 @@ import io.carillon.mqtt.packet.Will;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The will of a client as it tells it: in two parts, each of which it may change. */
+/** A client's will. It arrives in two parts, each of which the client can change. */
 record LastWill(Topic topic, QoS qos, boolean retain, byte[] message) {
     private static final byte[] NO_MESSAGE = {};
 
-    /** A will without a message yet; null if the topic is none. */
+    /** Creates a will without a message, or returns null if the topic is invalid. */
     static @Nullable LastWill of(String topic, int qos, boolean retain) {
         try {
             return new LastWill(Topic.of(topic), QoS.of(qos), retain, NO_MESSAGE);
@@ -25,7 +25,7 @@ record LastWill(Topic topic, QoS qos, boolean retain, byte[] message) {
         return new LastWill(topic, qos, retain, other);
     }
 
-    /** As the broker wants it. */
+    /** Converts it to an MQTT will. */
     Will withDelay(long delaySeconds) {
         return new Will(Message.of(topic, message), qos, retain, delaySeconds, -1);
     }

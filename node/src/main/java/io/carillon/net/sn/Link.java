@@ -15,20 +15,20 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 
 /**
- * An MQTT connection in memory: its pipeline is that of an accepted socket, and what is written to
- * it comes to its owner at once.
+ * An in-memory MQTT connection. It has the pipeline of an accepted socket, and what the broker
+ * writes reaches its owner at once.
  */
 @OnEventLoop
 final class Link extends MemoryChannel {
     /** The party that speaks MQTT through it. */
     interface Owner {
-        /** False while what the broker writes should wait in the link, as in a socket. */
+        /** Returns false while the broker's writes should wait in the link, as in a full socket. */
         boolean takesMore();
 
-        /** Whole packets; the buffer is the link's. */
+        /** Receives whole packets. The link keeps ownership of the buffer. */
         void fromBroker(Link link, ByteBuf packets);
 
-        /** The link has closed, whoever did it. Called once. */
+        /** Called once, when either side has closed the link. */
         void closed(Link link);
     }
 
@@ -43,9 +43,9 @@ final class Link extends MemoryChannel {
     private boolean closed;
 
     /**
-     * A link that is not open yet.
+     * Creates a link without opening it.
      *
-     * @param connections makes the pipeline
+     * @param connections builds the pipeline
      */
     Link(
             Channel socket,
@@ -61,14 +61,17 @@ final class Link extends MemoryChannel {
         this.config = new Config(this).setAllocator(socket.alloc());
     }
 
-    /** Opens it. Its owner has to know it by then: it closes at once if the broker is full. */
+    /**
+     * Opens the link. Its owner must already know it, because it closes at once if the broker is
+     * full.
+     */
     void open() {
         pipeline().addLast(connections);
-        // On its own loop that is done at once.
+        // Registration on the current loop completes at once.
         var _ = parent().eventLoop().register(this);
     }
 
-    /** Hands the broker a packet. Nothing happens if the link is closed. */
+    /** Passes a packet to the broker. Does nothing if the link is closed. */
     void send(Packet packet) {
         if (!closed) {
             pipeline().fireChannelRead(codec.encode(packet, alloc()));
@@ -76,14 +79,14 @@ final class Link extends MemoryChannel {
         }
     }
 
-    /** The owner takes more again. */
+    /** Resumes writing when the owner can accept more. */
     void goOn() {
         if (!closed) {
             flush();
         }
     }
 
-    /** False while the broker does not want to read more from this client. */
+    /** Returns false while the broker has paused reading from this client. */
     boolean takesMore() {
         return config.isAutoRead();
     }
@@ -108,8 +111,8 @@ final class Link extends MemoryChannel {
     protected void doBeginRead() {}
 
     /**
-     * That of the socket; but where it has all addresses of this host, and the client is on it,
-     * too, the two have met at one that only this host reaches.
+     * Returns the socket's address. If the socket is bound to all addresses and the client is
+     * local, returns the client's loopback address, since only this host can reach that.
      */
     @Override
     protected SocketAddress localAddress0() {
@@ -140,7 +143,7 @@ final class Link extends MemoryChannel {
         return !closed && isRegistered();
     }
 
-    /** The standard one, without an allocator of its own. */
+    /** The default configuration, without a receive allocator of its own. */
     private static final class Config extends DefaultChannelConfig {
         Config(Channel channel) {
             super(channel, UNUSED);

@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes what comes with QoS -1, from clients without a connection, 6.8: all of it by one link
- * of its own, whose user is configured. The link opens with the first message; some wait until it
- * is there. If it is refused, or ends, there is none for a while.
+ * Publishes QoS -1 messages, which come from clients without a connection (6.8). All use one link,
+ * whose user is configured. The link opens with the first message, and a few messages can wait for
+ * it. If it is refused or closes, messages are dropped for a while.
  */
 @OnEventLoop
 final class OpenPublisher extends Timeouts.Entry implements Link.Owner {

@@ -6,13 +6,13 @@ import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The address of a client: an address, and behind a forwarder its wireless node.
+ * The address of a client and, behind a forwarder, its wireless node.
  *
  * @param address of the client, or of its forwarder
  */
 record Peer(InetSocketAddress address, @Nullable Forwarded forwarded) {
 
-    /** True if both speak from one host, by whatever port. */
+    /** Returns true if both are on the same host, whatever their ports. */
     boolean isAtHostOf(Peer other) {
         return address.getAddress().equals(other.address.getAddress())
                 && (forwarded == null) == (other.forwarded == null);

@@ -28,21 +28,21 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the requests of a client: messages that it publishes, and subscriptions. What comes again
- * while it is under way, or after its answer was lost, is not done twice.
+ * Handles a client's publishes and subscriptions. A request that is retransmitted while in flight,
+ * or after its response was lost, is not executed twice.
  */
 @OnEventLoop
 final class Requests {
-    /** A client should have one under way, 6.6. */
+    /** A client should have only one in flight (6.6). */
     private static final int PENDING_MAX = 16;
 
-    /** Released QoS 2 messages of which a late copy is known. */
+    /** How many released QoS 2 messages are remembered, to recognize a late duplicate. */
     private static final int RELEASED_MAX = 8;
 
     /**
-     * A request without an answer, or a QoS 2 message that is not released.
+     * An unanswered request, or a QoS 2 message that is not released yet.
      *
-     * @param print tells two messages with one id apart
+     * @param print a hash that distinguishes two messages with the same ID
      * @param received whether the client was sent PUBREC
      */
     private record Pending(SnTopic topic, int print, boolean received) {}
@@ -58,16 +58,19 @@ final class Requests {
         this.client = client;
     }
 
-    /** The client has another link: what had no answer never gets one, and is asked for again. */
+    /**
+     * Forgets unanswered requests when the client gets a new link. They will get no response, and
+     * the client retransmits them.
+     */
     void relinked() {
         pending.values().removeIf(each -> !each.received());
     }
 
-    // What the client asks for.
+    // Requests from the client.
 
     void publish(SnPacket.Publish packet) {
         String name = client.topics().nameOf(packet.topic());
-        // A client with a connection need not do without it, 6.8.
+        // A connected client's QoS -1 is handled as QoS 0 (6.8).
         int qos = Math.max(packet.qos(), 0);
         int print = 31 * Arrays.hashCode(packet.payload()) + packet.topic().hashCode();
         if (name == null) {
@@ -109,7 +112,7 @@ final class Requests {
         }
     }
 
-    /** True if the message was taken before; it is answered again if it was answered. */
+    /** Returns true if the message is a duplicate. Its response is repeated if there was one. */
     private boolean isRepeated(SnPacket.Publish packet, int print) {
         int msgId = packet.msgId();
         Pending known = pending.get(msgId);
@@ -126,12 +129,15 @@ final class Requests {
                 || client.nanoTime() - past.nanos() > retryNanos) {
             return false;
         }
-        // The network has kept a copy until the exchange was over.
+        // The network has delayed a duplicate until after the exchange.
         client.send(new SnPacket.Pubrec(msgId));
         return true;
     }
 
-    /** Makes room where the client has given up a QoS 2 message. */
+    /**
+     * Returns true if another request fits, evicting a QoS 2 message that the client has abandoned
+     * if necessary.
+     */
     private boolean hasRoom() {
         if (pending.size() < PENDING_MAX) {
             return true;
@@ -170,8 +176,8 @@ final class Requests {
     }
 
     /**
-     * False for a copy of what is under way. A message of that number that was never released is
-     * forgotten: the client has begun to count anew.
+     * Starts a request, or returns false for a duplicate of one in flight. An unreleased message
+     * with that ID is forgotten, because the client has restarted its numbering.
      */
     private boolean begins(int msgId, SnTopic topic) {
         Pending known = pending.get(msgId);
@@ -199,14 +205,14 @@ final class Requests {
         int msgId = packet.msgId();
         String filter = client.topics().nameOf(packet.topic());
         if (filter == null || !isFilter(filter) || msgId == 0) {
-            // Nobody has such a subscription.
+            // No such subscription can exist.
             client.send(new SnPacket.Unsuback(msgId));
         } else if (client.brokerTakesMore() && hasRoom() && begins(msgId, packet.topic())) {
             client.toBroker(new Unsubscribe(msgId, List.of(filter), UserProperties.NONE));
         }
     }
 
-    // What the broker answers.
+    // Responses from the broker.
 
     void answered(Puback packet) {
         Pending request = pending.remove(packet.packetId());
@@ -224,7 +230,7 @@ final class Requests {
             return;
         }
         if (packet.reason().isError()) {
-            // PUBREC has no code.
+            // MQTT-SN's PUBREC has no return code.
             client.send(new SnPacket.Puback(request.topic().id(), msgId, code(packet.reason())));
         } else {
             pending.put(msgId, new Pending(request.topic(), request.print(), true));
@@ -265,7 +271,7 @@ final class Requests {
         if (request.topic() instanceof SnTopic.FullName(String text)) {
             TopicFilter filter = TopicFilter.of(text);
             if (!filter.hasWildcard()) {
-                // All of its messages have one topic, 5.4.16.
+                // All its messages have the same topic (5.4.16).
                 topicId = client.topics().register(filter.pattern());
             }
         }
@@ -283,7 +289,7 @@ final class Requests {
         }
     }
 
-    /** What is left of a reason on the way to a client. */
+    /** Maps an MQTT reason code to one of MQTT-SN's few return codes. */
     static ReturnCode code(ReasonCode reason) {
         return switch (reason) {
             case QUOTA_EXCEEDED,

@@ -21,39 +21,39 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A client from its CONNECT until it leaves, falls silent or connects anew: lets it in, supervises
- * it, and knows whether it sleeps. Source: MQTT-SN 1.2, section 6.
+ * A client from its CONNECT until it disconnects, times out or connects again. Accepts it,
+ * supervises its keep alive, and tracks whether it sleeps. Source: MQTT-SN 1.2, section 6.
  */
 @OnEventLoop
 final class SnClient extends Timeouts.Entry {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net.sn");
 
     private enum State {
-        /** It is asked for its will. */
+        /** The gateway is asking for its will. */
         ASKED,
-        /** The broker is to let it in. */
+        /** The gateway is waiting for the broker's CONNACK. */
         CONNECTING,
         ACTIVE,
         ASLEEP,
-        /** It sleeps, and takes now what waits for it. */
+        /** It is a sleeping client that is collecting its queued messages. */
         AWAKE,
         GONE
     }
 
-    /** How long a message is at most on its way here, if nothing is in its way. */
+    /** The longest that an unobstructed message takes to get here from the broker. */
     private static final long HANDED_OVER_MILLIS = 2;
 
-    /** The same of those that had to wait for room in the window, perhaps on a disk. */
+    /** The same for messages that waited for space in the window, possibly on disk. */
     private static final long REFILLED_MILLIS = 100;
 
-    /** A CONNECT that comes again so soon is a copy that the network has made. */
+    /** A CONNECT that is repeated within this time is a network duplicate. */
     private static final long COPY_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
     private static final int PROTOCOL_ID = 1;
 
     private final SnGateway gateway;
 
-    /** The last that let it in or back. */
+    /** The last CONNECT that connected or resumed it. */
     private SnPacket.Connect connect;
 
     private final TopicTable topics;
@@ -64,13 +64,13 @@ final class SnClient extends Timeouts.Entry {
     private Peer peer;
     private State state = State.CONNECTING;
 
-    /** Its keep alive, or while it sleeps how long it may. */
+    /** Its keep alive or, while it sleeps, its sleep duration. */
     private int silenceSecondsMax;
 
     private long connectNanos;
     private long heardNanos;
 
-    /** Whether anything has come since that shows that the client knows that it is in. */
+    /** Whether a later packet has shown that the client got its CONNACK. */
     private boolean settled;
 
     SnClient(SnGateway gateway, Peer peer, SnPacket.Connect connect, TopicTable topics) {
@@ -85,12 +85,12 @@ final class SnClient extends Timeouts.Entry {
         this.heardNanos = connectNanos;
     }
 
-    // Letting it in, 6.2.
+    // Connecting (6.2).
 
     /**
-     * Begins with the CONNECT.
+     * Handles the CONNECT.
      *
-     * @param former the will that a client without clean session left here, or null
+     * @param former the will that a client without a clean session left here, or null
      */
     void begin(@Nullable LastWill former) {
         if (state == State.GONE) {
@@ -106,7 +106,7 @@ final class SnClient extends Timeouts.Entry {
         }
     }
 
-    /** All is known that the broker wants to know. */
+    /** Connects to the broker once the will is known. */
     void connect(@Nullable LastWill will) {
         state = State.CONNECTING;
         uplink.open(will, this::answerConnect);
@@ -128,7 +128,10 @@ final class SnClient extends Timeouts.Entry {
         end();
     }
 
-    /** A CONNECT from its address; false if that begins anew, and this one is to be replaced. */
+    /**
+     * Handles a CONNECT from its address. Returns false if that starts a new connection, which
+     * replaces this one.
+     */
     boolean connectsAgain(SnPacket.Connect packet) {
         heardNanos = nanoTime();
         boolean same = packet.equals(connect);
@@ -152,7 +155,7 @@ final class SnClient extends Timeouts.Entry {
         };
     }
 
-    /** A client that keeps its session and its will, 6.3, goes on as it is. */
+    /** A client that keeps its session and its will (6.3) resumes where it was. */
     private boolean resumes(SnPacket.Connect packet) {
         boolean resumes =
                 packet.clientId().equals(connect.clientId())
@@ -172,7 +175,7 @@ final class SnClient extends Timeouts.Entry {
         return resumes;
     }
 
-    // What it sends.
+    // Packets from the client.
 
     void received(SnPacket packet) {
         heardNanos = nanoTime();
@@ -205,7 +208,7 @@ final class SnClient extends Timeouts.Entry {
             case SnPacket.Disconnect(int seconds) -> disconnect(seconds);
             case SnPacket.WillTopicUpd update -> willDialogue.update(update);
             case SnPacket.WillMsgUpd update -> willDialogue.update(update);
-            // What only gateways send, or what was handled before.
+            // Packets that only gateways send, or that were handled earlier.
             case SnPacket.Advertise _,
                     SnPacket.SearchGw _,
                     SnPacket.GwInfo _,
@@ -223,7 +226,7 @@ final class SnClient extends Timeouts.Entry {
         }
     }
 
-    /** 6.5. */
+    /** Registers a topic (6.5). */
     private void register(SnPacket.Register packet) {
         if (!Requests.isTopic(packet.topic())) {
             send(new SnPacket.Regack(0, packet.msgId(), ReturnCode.NOT_SUPPORTED));
@@ -236,17 +239,17 @@ final class SnClient extends Timeouts.Entry {
         learns(id);
     }
 
-    /** It was told the id of a topic, or told us that it has it. */
+    /** Records that the client knows a topic's ID. */
     void learns(int topicId) {
         topics.known(topicId, true);
         deliveries.known(topicId);
     }
 
-    // Sleeping, 6.14.
+    // Sleeping (6.14).
 
     private void ping(String clientId) {
         if (!clientId.isEmpty() && !clientId.equals(connect.clientId())) {
-            send(new SnPacket.Disconnect(0)); // somebody else has got this address
+            send(new SnPacket.Disconnect(0)); // another client has this address now
         } else if (state == State.ACTIVE) {
             send(new SnPacket.Pingresp());
         } else {
@@ -254,7 +257,7 @@ final class SnClient extends Timeouts.Entry {
         }
     }
 
-    /** It listens again. */
+    /** Resumes deliveries to a client that is listening again. */
     private void wake(State next) {
         if (state == State.ASLEEP) {
             gateway.counts().asleep().decrementAndGet();
@@ -270,13 +273,14 @@ final class SnClient extends Timeouts.Entry {
         }
         state = State.ASLEEP;
         deliveries.pause();
-        uplink.goOn(); // what waited for its turn
+        uplink.goOn(); // accept the messages that the link held back
         supervise();
     }
 
     /**
-     * Called whenever the client has all that is here for it. What was published before it woke may
-     * be on its way between two threads still, and behind a full window there may be more.
+     * Called when nothing is left to send. An awake client is not put back to sleep at once: a
+     * message published before it woke may still be passing between threads, and more may follow a
+     * full window.
      */
     void nothingWaits() {
         if (state == State.ACTIVE) {
@@ -315,7 +319,10 @@ final class SnClient extends Timeouts.Entry {
 
     // The broker's side.
 
-    /** Who sleeps takes all, and loses the oldest of QoS 0; else that waits for its turn. */
+    /**
+     * A sleeping client accepts all messages and drops the oldest at QoS 0. An active one applies
+     * backpressure.
+     */
     boolean takesMore() {
         return !isActive() || !deliveries.isFull();
     }
@@ -329,18 +336,18 @@ final class SnClient extends Timeouts.Entry {
             case Pubcomp answer -> requests.answered(answer);
             case Suback answer -> requests.answered(answer);
             case Unsuback answer -> requests.unsubscribed(answer.packetId());
-            // PINGRESP, and DISCONNECT: the link closes right behind it.
+            // PINGRESP, and DISCONNECT, after which the link closes anyway.
             default -> {}
         }
     }
 
-    /** There is another link: of what went by the former one nothing more is heard. */
+    /** Called when a new link replaces the former one, whose responses are ignored. */
     void relinked() {
         requests.relinked();
         deliveries.relinked();
     }
 
-    /** It is told to connect again, unless it sleeps: then it hears of it when it wakes. */
+    /** Tells the client to reconnect. A sleeping one learns of it when it wakes. */
     void closedByBroker() {
         if (state == State.CONNECTING) {
             refuse(ReturnCode.CONGESTION);
@@ -352,14 +359,14 @@ final class SnClient extends Timeouts.Entry {
         end();
     }
 
-    // Its end.
+    // Ending.
 
     @Override
     protected void timedOut() {
         supervise();
     }
 
-    /** Looks whether the client has been silent for too long, and when to look again. */
+    /** Checks whether the client has been silent for too long, and schedules the next check. */
     private void supervise() {
         int brokerSeconds = settings().keepAliveSecondsMax();
         int seconds = silenceSecondsMax == 0 ? brokerSeconds : silenceSecondsMax;
@@ -373,19 +380,19 @@ final class SnClient extends Timeouts.Entry {
             return;
         }
         if (brokerSeconds > 0) {
-            // The broker supervises links, too, and does not know that a client may sleep.
+            // The broker also supervises the link, and does not know that its client may sleep.
             toBroker(new Pingreq());
             left = Math.min(left, TimeUnit.SECONDS.toNanos(brokerSeconds));
         }
         timeouts().set(this, left);
     }
 
-    /** A tenth more than agreed, and half of it below a minute, 7.2. */
+    /** Adds a tolerance of 10 %, or of 50 % up to a minute (7.2). */
     private static int tolerated(int seconds) {
         return seconds + Math.ceilDiv(seconds, seconds > 60 ? 10 : 2);
     }
 
-    /** A packet was sent as often as it may be. */
+    /** Called when a packet's retransmissions are exhausted. */
     void doesNotAnswer() {
         if (state == State.AWAKE) {
             fallAsleep();
@@ -403,10 +410,10 @@ final class SnClient extends Timeouts.Entry {
         uplink.lost(this::end);
     }
 
-    /** Another CONNECT from its address takes its place. */
+    /** Called when another CONNECT from its address replaces it. */
     void replaced(SnPacket.Connect packet) {
         if (!settled && packet.clientId().equals(connect.clientId())) {
-            uplink.leave(); // it never knew that it was in
+            uplink.leave(); // it never got its CONNACK
         }
         end();
     }
@@ -426,9 +433,9 @@ final class SnClient extends Timeouts.Entry {
         uplink.close();
     }
 
-    // For its parts.
+    // For its components.
 
-    /** False if it sleeps, even if it listens for a moment. */
+    /** Returns false for a sleeping client, even while it is briefly awake. */
     boolean isActive() {
         return state == State.ACTIVE;
     }
@@ -441,7 +448,7 @@ final class SnClient extends Timeouts.Entry {
         uplink.send(packet);
     }
 
-    /** False while the broker is to be spared what the client publishes. */
+    /** Returns false while the broker can't accept the client's messages. */
     boolean brokerTakesMore() {
         return uplink.takesFromClient();
     }
@@ -466,7 +473,7 @@ final class SnClient extends Timeouts.Entry {
         return gateway.deliveryLoop().loop().ticker().nanoTime();
     }
 
-    /** Whether it wants its session to outlive its connection. */
+    /** Returns whether it wants its session to outlive its connection. */
     boolean keepsSession() {
         return !connect.cleanSession();
     }
@@ -485,7 +492,7 @@ final class SnClient extends Timeouts.Entry {
         return state == State.ASLEEP;
     }
 
-    /** It has another port by now. */
+    /** Updates its address after its port has changed. */
     void moved(Peer other) {
         peer = other;
     }

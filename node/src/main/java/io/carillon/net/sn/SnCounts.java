@@ -4,19 +4,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * The counters of a node's gateways. Any thread.
+ * The counters of a node's gateways. Thread-safe.
  *
- * @param received datagrams, whatever was in them
+ * @param received datagrams, whatever their content
  * @param sent datagrams
- * @param resent packets sent again, as no answer came
- * @param malformed datagrams without a packet of MQTT-SN
- * @param strangers packets of who is not connected
- * @param overRate datagrams that came too fast from one address
- * @param notTaken datagrams that the system's socket did not take
- * @param displaced topic ids that went for others, as a client had too many
- * @param dropped messages that a client did not get: it had no room for more, or refused them
- * @param clients that are known now, asleep or not
- * @param asleep those that sleep now
+ * @param resent packets retransmitted for lack of a response
+ * @param malformed datagrams without a valid MQTT-SN packet
+ * @param strangers packets from unconnected clients
+ * @param overRate datagrams over their address's rate limit
+ * @param notTaken datagrams that the socket did not accept
+ * @param displaced topic IDs evicted because a client had too many
+ * @param dropped messages that a client refused or had no space for
+ * @param clients the current clients, asleep or not
+ * @param asleep the clients that are asleep
  */
 public record SnCounts(
         LongAdder received,

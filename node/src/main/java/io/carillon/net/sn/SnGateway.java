@@ -34,9 +34,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stands at the socket of a listener: tells clients apart by where they are, and answers those that
- * have no connection. Nobody gets more bytes than it sent before it has connected, and an answer is
- * never answered: so nobody can be made to send to others, nor two gateways to each other.
+ * The handler of a listener's socket. It identifies clients by address, and answers those without a
+ * connection. An unconnected client never gets more bytes than it sent, and a response is never
+ * answered. So the gateway can't be used for amplification, and two gateways can't be made to loop.
  */
 @OnEventLoop
 public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
@@ -58,10 +58,13 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
     private final Map<String, SnClient> byId = new HashMap<>();
     private final KeptWills keptWills = new KeptWills();
 
-    /** Clients that have left lately, and how often they may be told so once more. */
+    /**
+     * Clients that have disconnected recently, and how many more times their DISCONNECT may be
+     * confirmed.
+     */
     private final Map<Peer, Integer> leavers = new LinkedHashMap<>();
 
-    // Once the socket is there.
+    // Set once the socket is active.
     private @Nullable Channel socket;
     private @Nullable EventLoopDelivery deliveryLoop;
     private @Nullable OpenPublisher publisher;
@@ -69,10 +72,8 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
     private long quietUntilNanos;
 
     /**
-     * The gateway of a listener.
-     *
-     * @param connections makes the pipeline of each client's connection to the broker
-     * @param banCheck asked about who publishes without a connection
+     * @param connections builds the pipeline of each client's connection to the broker
+     * @param banCheck checks clients that publish without a connection
      */
     public SnGateway(
             String listener,
@@ -113,7 +114,7 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
         }
     }
 
-    /** 6.1. */
+    /** Broadcasts ADVERTISE periodically (6.1). */
     private void advertise(InetSocketAddress everybody) {
         long seconds = TimeUnit.MILLISECONDS.toSeconds(settings.advertiseMillis());
         SnPacket packet = new SnPacket.Advertise(settings.gatewayId(), (int) seconds);
@@ -128,7 +129,7 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
         socket().closeFuture().addListener(_ -> timer.cancel(false));
     }
 
-    // What comes.
+    // Receiving.
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, DatagramPacket datagram) {
@@ -155,7 +156,7 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
                         e.getMessage());
             }
         } catch (RuntimeException e) {
-            // We have a bug: it costs this packet and no other.
+            // A bug in the gateway affects only this packet.
             deliveryLoop().counts().increment(NetCount.FAILURES);
             LOG.error("listener {}: a packet from {} could not be handled", listener, sender, e);
         }
@@ -201,7 +202,7 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
             send(peer, new SnPacket.Connack(ReturnCode.CONGESTION));
             return;
         }
-        // What it has left here, if it is to keep that.
+        // Its earlier state, unless it wants a clean session.
         SnClient former = packet.cleanSession() ? null : byId.get(packet.clientId());
         TopicTable topics =
                 former == null
@@ -219,12 +220,12 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
         if (present == null) {
             client.begin(will);
         } else {
-            // Behind the news that the former connection has ended.
+            // After the events that end the former connection.
             deliveryLoop().post(() -> client.begin(will));
         }
     }
 
-    /** A client without a connection is told so, by fewer bytes than it sent. */
+    /** Handles a packet from an unconnected client. No response is longer than the packet. */
     private void fromStranger(Peer peer, SnPacket packet) {
         switch (packet) {
             case SnPacket.Publish message when message.qos() == SnPacket.QOS_OPEN ->
@@ -238,7 +239,7 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
                 }
             }
             case SnPacket.Disconnect(int seconds) when seconds == 0 -> {
-                // Perhaps another gateway's: an answer could be answered for ever.
+                // It may come from another gateway, and responses could then loop forever.
                 counts.strangers().increment();
                 if (leavers.computeIfPresent(peer, (_, left) -> left == 0 ? null : left - 1)
                         != null) {
@@ -263,7 +264,10 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
         send(peer, new SnPacket.Disconnect(0));
     }
 
-    /** The client of that id, if the network has given it another port while it slept. */
+    /**
+     * Returns the sleeping client with that ID if the network has changed its port meanwhile, or
+     * else null.
+     */
     private @Nullable SnClient movedTo(Peer peer, String clientId) {
         SnClient asleep = byId.get(clientId);
         if (asleep == null
@@ -290,7 +294,10 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
         }
     }
 
-    /** Without a connection it has no client id, and cannot be disconnected. */
+    /**
+     * Checks only the address, because an unconnected client has no client ID and can't be
+     * disconnected.
+     */
     private boolean isBanned(Peer peer) {
         return banCheck.ofClient("", peer.address()) != null;
     }
@@ -299,9 +306,9 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
         return topic instanceof SnTopic.ShortName name ? name.name() : predefined.topic(topic.id());
     }
 
-    // What leaves.
+    // Sending.
 
-    /** Sends a packet when the turn ends; drops it if the socket is full. */
+    /** Sends a packet at the end of the turn, or drops it if the socket is full. */
     void send(Peer peer, SnPacket packet) {
         Channel open = socket();
         if (!open.isWritable()) {
@@ -332,7 +339,7 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
         return socket().alloc();
     }
 
-    /** A datagram that cannot be sent or read is lost; the socket goes on. */
+    /** A datagram that cannot be sent or read is lost, but the socket stays open. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         counts.notTaken().increment();
@@ -343,12 +350,12 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
 
     // For clients.
 
-    /** A link to the broker, to be opened. */
+    /** Creates an unopened link to the broker. */
     Link newLink(Peer peer, Link.Owner owner) {
         return new Link(socket(), codec, connections, peer.address(), owner);
     }
 
-    /** The broker has let it in: from now on it is the one of its id. */
+    /** Registers a client that the broker has accepted as the owner of its ID. */
     void letIn(SnClient client) {
         byId.put(client.clientId(), client);
         keptWills.set(client.clientId(), null);
@@ -363,7 +370,7 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
         }
     }
 
-    /** It has said goodbye, and may do so again if it does not hear the answer. */
+    /** Remembers a disconnected client, which may repeat its DISCONNECT if the response is lost. */
     void left(SnClient client) {
         if (leavers.size() == LEAVERS_MAX) {
             leavers.remove(leavers.keySet().iterator().next());

@@ -9,22 +9,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings for all clients of a gateway.
  *
- * @param gatewayId 1 to 255, as ADVERTISE and GWINFO tell it
- * @param messageBytesMax largest packet, in both directions
- * @param retryMillis after which an unanswered packet is sent again
- * @param retriesMax how often
- * @param topicsMax topic ids of one client
- * @param heldBytesMax QoS 0 messages that wait for one client
- * @param datagramRateMax datagrams a second from one address; 0 is no limit
- * @param addresses which ones count as one
- * @param clientsMax clients of one gateway
- * @param predefinedTopics by their ids
- * @param publisherId client id under which messages of QoS -1 are published, or null to drop them
+ * @param gatewayId 1 to 255, sent in ADVERTISE and GWINFO
+ * @param messageBytesMax the largest packet in either direction
+ * @param retryMillis the delay before an unanswered packet is retransmitted
+ * @param retriesMax the number of retransmissions
+ * @param topicsMax topic IDs per client
+ * @param heldBytesMax queued QoS 0 bytes per client
+ * @param datagramRateMax datagrams per second from one address; 0 for no limit
+ * @param addresses which addresses count as one
+ * @param clientsMax clients per gateway
+ * @param predefinedTopics by ID
+ * @param publisherId the client ID under which QoS -1 messages are published, or null to drop them
  * @param advertiseTo where ADVERTISE is sent, or null
- * @param maximumQos that the broker takes
- * @param retainAvailable whether the broker takes retained messages
- * @param keepAliveSecondsMax the broker's longest keep alive; 0 is no limit
- * @param secured whether clients speak by DTLS: who comes from another port is somebody else then
+ * @param maximumQos the highest that the broker accepts
+ * @param retainAvailable whether the broker accepts retained messages
+ * @param keepAliveSecondsMax the broker's longest keep alive; 0 for no limit
+ * @param secured whether clients use DTLS, in which case another port means another client
  */
 public record SnSettings(
         int gatewayId,

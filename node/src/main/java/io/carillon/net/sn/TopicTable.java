@@ -12,25 +12,26 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topic ids of one client, besides those that all know. An id follows from the topic's name, so
- * nearly always a topic has the same one at each node and after each start: a client that uses an
- * id of before is told that it is unknown, and does not publish to another topic. Bounded, also in
- * bytes: the id that was not used for longest goes, and is given anew when its topic comes again.
+ * One client's topic IDs, apart from the predefined ones. An ID is derived from the topic's name,
+ * so a topic nearly always has the same ID on each node and after each restart. A client that uses
+ * an outdated ID is therefore told that it is unknown, instead of publishing to another topic. The
+ * table is bounded in entries and bytes: the least recently used ID is evicted, and assigned again
+ * when its topic returns.
  */
 @OnEventLoop
 final class TopicTable {
-    /** 0 and 65,535 are reserved, 5.3.11. */
+    /** 0 and 65,535 are reserved (5.3.11). */
     private static final int IDS = 65_534;
 
-    /** Topics whose names ask for the same id get one of so many in a row. */
+    /** Topics whose names hash to the same ID get one of this many consecutive IDs. */
     private static final int NEIGHBOURS = 8;
 
     private static final int SHORT_BYTES = 2;
 
-    /** What the topics of few ids may have together, in bytes. */
+    /** The minimum byte limit for a table's topics. */
     private static final int BYTES_MAX_LEAST = 16 << 10;
 
-    /** Of many each may have so many on average. */
+    /** The average bytes per topic that a larger table allows. */
     private static final int TOPIC_BYTES_MEAN_MAX = 256;
 
     /** A topic with its id. */
@@ -53,13 +54,11 @@ final class TopicTable {
     private final LongAdder displaced;
     private final Map<Integer, Entry> byId = new LinkedHashMap<>(4, 0.75f, true);
 
-    /** The topics that they have. */
+    /** The total size of their topics. */
     private int bytes;
 
     /**
-     * No topic has an id of its own yet.
-     *
-     * @param displaced counts those that go for others
+     * @param displaced counts evicted IDs
      */
     TopicTable(Predefined predefined, int entriesMax, LongAdder displaced) {
         this.predefined = predefined;
@@ -68,7 +67,7 @@ final class TopicTable {
         this.displaced = displaced;
     }
 
-    /** The name of a topic, or null if there is none of that id. */
+    /** Returns a topic's name, or null if its ID is unknown. */
     @Nullable String nameOf(SnTopic topic) {
         return switch (topic) {
             case SnTopic.Registered(int id) -> {
@@ -82,9 +81,9 @@ final class TopicTable {
     }
 
     /**
-     * The id of a topic, given to it now if it has none.
+     * Returns a topic's ID, assigning one if necessary.
      *
-     * @return 0 if others have all ids that it could get, which takes more luck than there is
+     * @return 0 in the extremely unlikely case that all its possible IDs are taken
      */
     int register(String topic) {
         int free = 0;
@@ -115,7 +114,7 @@ final class TopicTable {
         displaced.increment();
     }
 
-    /** The client knows the id, or has forgotten it. */
+    /** Records whether the client knows the ID. */
     void known(int id, boolean known) {
         Entry entry = byId.get(id);
         if (entry != null) {
@@ -123,12 +122,12 @@ final class TopicTable {
         }
     }
 
-    /** The client has connected anew, and may have forgotten all ids. */
+    /** Marks all IDs as unknown, because the client has reconnected and may have forgotten them. */
     void forgotten() {
         byId.values().forEach(entry -> entry.known = false);
     }
 
-    /** How to name a topic to the client, or null if it has to be told an id first. */
+    /** Returns how to refer to a topic in a packet, or null if its ID must be registered first. */
     @Nullable SnTopic reference(Topic topic) {
         for (int i = 0; i < NEIGHBOURS; i++) {
             Entry entry = byId.get(id(topic.name(), i));
@@ -146,7 +145,7 @@ final class TopicTable {
                 : null;
     }
 
-    /** The ids that a topic may get, in this order. */
+    /** Returns the ID that a topic gets at the given attempt. */
     private static int id(String topic, int place) {
         return 1 + (Math.floorMod(topic.hashCode() * 0x9E3779B1, IDS) + place) % IDS;
     }
@@ -163,7 +162,7 @@ final class TopicTable {
             return topics.get(id);
         }
 
-        /** 0 if the topic has none. */
+        /** Returns 0 if the topic has none. */
         int id(String topic) {
             return ids.getOrDefault(topic, 0);
         }

@@ -18,25 +18,25 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's way to the broker: a link, and another one whenever its will is to change or to wait
- * longer, as the broker learns that with a connection only. The session is the same.
+ * A client's connection to the broker. It opens a new link whenever the will or its delay changes,
+ * because the broker accepts a will only in CONNECT. The session stays the same.
  */
 @OnEventLoop
 final class Uplink implements Link.Owner {
-    /** QoS 1 and 2 messages that the broker hands over before the first is acknowledged. */
+    /** The QoS 1 and 2 messages that the broker sends before the first is acknowledged. */
     static final int WINDOW = 8;
 
-    /** How long a will waits: a client may lose its connection without being lost. */
+    /** The will's delay, because a link can close although its client is not lost. */
     private static final int WILL_DELAY_SECONDS = 5;
 
-    /** How long a session lives that is to end with its connection, if it has a will to keep. */
+    /** The expiry of a clean client's session that must outlive a link to keep its will. */
     private static final int SESSION_SECONDS_LEAST = 60;
 
     private final SnGateway gateway;
     private final SnClient client;
     private @Nullable Link link;
 
-    /** The one before, until the broker has taken its place. */
+    /** The previous link, until the broker has replaced it. */
     private @Nullable Link former;
 
     private Consumer<Connack> connected = _ -> {};
@@ -51,7 +51,7 @@ final class Uplink implements Link.Owner {
 
     // Links.
 
-    /** Asks the broker to let the client in; {@code then} hears the answer, if there is one. */
+    /** Connects to the broker. {@code then} gets the CONNACK, if one arrives. */
     void open(@Nullable LastWill first, Consumer<Connack> then) {
         will = first;
         durable = client.keepsSession() || first != null;
@@ -88,8 +88,8 @@ final class Uplink implements Link.Owner {
     }
 
     /**
-     * Goes on by another link, which knows the present will. The broker closes the former one when
-     * it has the other: so no message comes while there is none.
+     * Continues on a new link with the current will. The broker closes the former link only once it
+     * has the new one, so no message is missed in between.
      */
     private void relink(Consumer<Connack> then) {
         client.relinked();
@@ -100,7 +100,7 @@ final class Uplink implements Link.Owner {
         open(next, false, then);
     }
 
-    /** Without its session the client has to begin anew. */
+    /** Without its session, the client has to reconnect. */
     private void endIfRefused(Connack answer) {
         if (answer.reason().isError() || !answer.sessionPresent()) {
             client.closedByBroker();
@@ -119,12 +119,12 @@ final class Uplink implements Link.Owner {
         return will;
     }
 
-    /** False if the session ends with its link: then the will cannot change. */
+    /** Returns false if the session ends with its link, so that the will cannot change. */
     boolean isDurable() {
         return durable;
     }
 
-    /** Changes the will, or keeps it if the broker refuses the other one. */
+    /** Changes the will, or keeps the old one if the broker refuses the new. */
     void change(@Nullable LastWill next, Consumer<ReasonCode> answer) {
         LastWill former = will;
         will = next;
@@ -140,12 +140,15 @@ final class Uplink implements Link.Owner {
                 });
     }
 
-    /** Nobody is to think that the client is lost while it may sleep, whatever this node does. */
+    /**
+     * Delays the will for as long as the client may sleep, so that a failure of this node does not
+     * publish it early.
+     */
     void sleeps(int seconds) {
         willWaits(seconds);
     }
 
-    /** The client is back for good. */
+    /** Restores the will's delay when the client becomes active. */
     void wakes() {
         willWaits(WILL_DELAY_SECONDS);
     }
@@ -157,9 +160,9 @@ final class Uplink implements Link.Owner {
         }
     }
 
-    // The end.
+    // Ending.
 
-    /** The client leaves: its will does not go out. The broker closes the link. */
+    /** Disconnects normally, without the will. The broker closes the link. */
     void leave() {
         Link last = link;
         link = null;
@@ -169,12 +172,15 @@ final class Uplink implements Link.Owner {
         }
     }
 
-    /** The client is lost: {@code then} may end this, and its will goes out soon. */
+    /**
+     * Handles a lost client. {@code then} may close this uplink, and the will is published soon
+     * after.
+     */
     void lost(Runnable then) {
         if (will == null || willDelaySeconds == WILL_DELAY_SECONDS) {
             then.run();
         } else {
-            // It would wait for as long again as the client was allowed to sleep.
+            // Otherwise the will would wait for the whole sleep duration again.
             willDelaySeconds = 0;
             relink(_ -> then.run());
         }
@@ -189,19 +195,19 @@ final class Uplink implements Link.Owner {
 
     // Packets.
 
-    /** Hands the broker a packet; it is lost while there is no link. */
+    /** Passes a packet to the broker. It is lost if there is no link. */
     void send(Packet packet) {
         if (link != null) {
             link.send(packet);
         }
     }
 
-    /** False while the broker is to be spared what the client publishes. */
+    /** Returns false while the broker can't accept the client's messages. */
     boolean takesFromClient() {
         return link != null && link.takesMore();
     }
 
-    /** The client takes more again. */
+    /** Resumes delivery when the client can accept more. */
     void goOn() {
         if (link != null) {
             link.goOn();
@@ -218,7 +224,7 @@ final class Uplink implements Link.Owner {
         Codec codec = gateway.codec();
         for (Packet each = codec.next(packets); each != null; each = codec.next(packets)) {
             if (!from.equals(link) && !isLost(each)) {
-                continue; // it comes again by the other one
+                continue; // the new link delivers it again
             }
             if (each instanceof Connack answer) {
                 connected.accept(answer);
@@ -228,7 +234,7 @@ final class Uplink implements Link.Owner {
         }
     }
 
-    /** Whether it would be, if it were not taken from a link that another one follows. */
+    /** Returns true if the packet would be lost by ignoring it on a replaced link. */
     private static boolean isLost(Packet packet) {
         return packet instanceof Publish message && message.qos() == QoS.AT_MOST_ONCE;
     }

@@ -10,15 +10,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects a client's will: before it is let in it is asked for topic and message, 6.2, and later
- * it may change either, 6.4.
+ * Collects a client's will. Before the client is accepted, it is asked for the topic and message
+ * (6.2), and later it may change either (6.4).
  */
 @OnEventLoop
 final class WillDialogue extends Timeouts.Entry {
     private final SnClient client;
     private final Uplink uplink;
 
-    /** What it was asked for until now: a will without its message, or null. */
+    /** The will received so far, without its message, or null. */
     private @Nullable LastWill begun;
 
     private int prompts;
@@ -28,9 +28,9 @@ final class WillDialogue extends Timeouts.Entry {
         this.uplink = uplink;
     }
 
-    // Before it is let in.
+    // Before the client is accepted.
 
-    /** Asks for what is missing, once more if it was asked before. */
+    /** Asks for the missing part, or repeats the request. */
     void ask() {
         client.send(begun == null ? new SnPacket.WillTopicReq() : new SnPacket.WillMsgReq());
         client.timeouts().set(this, TimeUnit.MILLISECONDS.toNanos(client.settings().retryMillis()));
@@ -38,7 +38,7 @@ final class WillDialogue extends Timeouts.Entry {
 
     void answered(SnPacket.WillTopic packet) {
         if (begun != null) {
-            return; // it came twice
+            return; // a duplicate
         }
         if (packet.topic().isEmpty()) {
             told(null);
@@ -74,12 +74,12 @@ final class WillDialogue extends Timeouts.Entry {
         }
     }
 
-    /** Nobody is asked any more. */
+    /** Stops asking. */
     void end() {
         client.timeouts().clear(this);
     }
 
-    // Later.
+    // Updates.
 
     void update(SnPacket.WillTopicUpd packet) {
         LastWill next = null;

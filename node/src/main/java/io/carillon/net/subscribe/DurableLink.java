@@ -39,7 +39,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The way to a durable session: packets go to its shard, one batch per turn. */
+/** The link to a durable session. Packets go to its shard in one batch per turn. */
 @OnEventLoop
 public final class DurableLink implements SessionLink, FailoverReplay.ToSession {
     private static final int LARGE_WINDOW = 64;
@@ -53,7 +53,7 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
     private final PoisonWatch poison;
     private final long unansweredBytesMax;
 
-    /** What another leader of the session would have to know; null where there is no other. */
+    /** Tracks what a new leader would need to know. Null on a standalone node. */
     private final @Nullable FailoverReplay replay;
 
     private final ShardFeatures features;
@@ -74,10 +74,10 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
     private @Nullable PermissionWatch watch;
 
     /**
-     * The link of a client that was let in.
+     * Creates the link of an accepted client.
      *
      * @param sessionPresent whether the session is older than the connection
-     * @param receiveMaximum what the client said
+     * @param receiveMaximum from the client's CONNECT
      */
     public DurableLink(
             ClientConnection connection,
@@ -108,7 +108,7 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
                 owner.leadersChange() ? new FailoverReplay(this, !sessionPresent, window) : null;
     }
 
-    /** A QoS 2 PUBLISH, or another packet that the session answers. */
+    /** Forwards a QoS 2 PUBLISH, or another packet that the session handles. */
     public void fromClient(Packet packet) {
         if (replay == null || replay.fromClient(packet)) {
             forward(packet);
@@ -127,12 +127,12 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
         fromClient(packet);
     }
 
-    /** Packets of the session, in its order. */
+    /** Handles packets from the session, in order. */
     public void fromSession(List<Packet> packets) {
         for (Packet sent : packets) {
             Packet packet = replay == null ? sent : replay.fromSession(sent);
             if (packet == null) {
-                continue; // another leader begins with what the client has
+                continue; // a new leader resends what the client already has
             }
             if (packet instanceof Publish publish) {
                 publish(publish);
@@ -283,7 +283,7 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
         }
     }
 
-    /** SUBSCRIBE of the client. */
+    /** Forwards a SUBSCRIBE. */
     @Override
     public void fromClient(SubscribeCommand command) {
         if (replay != null) {
@@ -312,9 +312,9 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
         fromClient(packet);
     }
 
-    /** Another leader has the session, and knows what is durable of it. */
+    /** Called when the session has a new leader, which knows only its durable state. */
     public void leaderChanged() {
-        batch.clear(); // what matters of it is told again
+        batch.clear(); // the replay resends what matters
         stopWatch(); // that leader begins a new pass
         owner.leaderChangeSeen(client.id(), client.attachment());
         if (windowAllowed) {

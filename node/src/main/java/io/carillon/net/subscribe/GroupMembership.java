@@ -172,7 +172,7 @@ final class GroupMembership {
                 share.filter());
     }
 
-    /** Another member gets what came through a shared subscription. */
+    /** Redelivers a shared subscription's message to another member. */
     void passOn(Publication publication, @Nullable TopicFilter sharedFilter) {
         if (sharedFilter != null) {
             broker.router()

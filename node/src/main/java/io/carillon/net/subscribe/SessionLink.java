@@ -9,29 +9,31 @@ import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.SessionState;
 import org.jspecify.annotations.Nullable;
 
-/** The way from a connection to its session: here, or in a shard. */
+/** The link from a connection to its session, which is either local or in a shard. */
 @OnEventLoop
 public sealed interface SessionLink permits TransientLink, DurableLink {
-    /** SUBSCRIBE of the client. */
+    /** Handles a SUBSCRIBE. */
     void fromClient(SubscribeCommand command);
 
     void unsubscribe(Unsubscribe packet);
 
-    /** PUBACK, PUBREC, PUBREL or PUBCOMP of the client. */
+    /** Handles a PUBACK, PUBREC, PUBREL or PUBCOMP. */
     void answer(Packet packet);
 
-    /** How a session stands that is here; null if it is elsewhere. */
+    /**
+     * Describes how a local session would treat the message. Returns null for a session in a shard.
+     */
     @Nullable SessionState state(Message like);
 
     /** The client has re-authenticated with other permissions. */
     void permissionsChanged();
 
-    /** No more packets in this turn. */
+    /** Called after the last packet of a turn. */
     void turnEnded();
 
-    /** The client takes packets again. */
+    /** Called when the client can accept packets again. */
     void writable();
 
-    /** The connection is closed; called once. */
+    /** Called once, when the connection has closed. */
     void ended(Detach end);
 }

@@ -38,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks a SUBSCRIBE filter by filter: one that is refused does not spoil the others, unless it is
- * none.
+ * Checks a SUBSCRIBE filter by filter. A refused filter does not affect the others, but a malformed
+ * one closes the connection.
  */
 @OnEventLoop
 public final class SubscribeFlow {
@@ -51,9 +51,8 @@ public final class SubscribeFlow {
     private final boolean isDurable;
 
     /**
-     * Checks what a client asks for.
-     *
-     * @param isDurable whether its session may be older than this connection, and than the limits
+     * @param isDurable whether the session may be older than this connection, and than the current
+     *     limits
      */
     public SubscribeFlow(
             ClientConnection connection, Broker broker, Client client, boolean isDurable) {
@@ -64,7 +63,7 @@ public final class SubscribeFlow {
     }
 
     /**
-     * What becomes of each filter.
+     * Decides on each filter.
      *
      * @throws ProtocolViolation if the packet as a whole is not allowed
      */
@@ -147,7 +146,7 @@ public final class SubscribeFlow {
                     "the filter has more than " + levelsMax + " levels (mqtt.maxTopicLevels)");
         }
         int bytesMax = broker.decoderLimits().topicBytesMax();
-        if (!isDurable && !filter.fits(bytesMax)) { // else the session's shard decides
+        if (!isDurable && !filter.fits(bytesMax)) { // otherwise the session's shard decides
             return unsupported(
                     ReasonCode.TOPIC_FILTER_INVALID,
                     "the filter has more than " + bytesMax + " bytes (mqtt.maxTopicBytes)");
@@ -170,7 +169,7 @@ public final class SubscribeFlow {
                     ReasonCode.WILDCARD_SUBSCRIPTIONS_NOT_SUPPORTED,
                     "wildcards are disabled (mqtt.wildcardSubscriptions)");
         }
-        // Asking for more than the highest QoS is no error [MQTT-3.2.2-10].
+        // Requesting more than the maximum QoS is not an error [MQTT-3.2.2-10].
         QoS qos = allowed(filter, options.maximumQos().min(broker.limits().maximumQos()));
         if (qos == null) {
             connection.count(NetCount.SUBSCRIPTIONS_NOT_AUTHORIZED);
@@ -234,7 +233,10 @@ public final class SubscribeFlow {
         return queue.admits(identity.userName(), identity.groups());
     }
 
-    /** [MQTT-4.13.1-1] [MQTT3-4.8.0-1] SUBACK refuses what is a filter and not accepted. */
+    /**
+     * A malformed filter is a protocol error [MQTT-4.13.1-1] [MQTT3-4.8.0-1]. SUBACK refuses only
+     * well-formed ones.
+     */
     private TopicFilter filter(String text) {
         try {
             return TopicFilter.of(connection.listener().compatibility().standardFilter(text));
@@ -283,7 +285,7 @@ public final class SubscribeFlow {
         return new SubscribeCommand.Refused(reason);
     }
 
-    /** The session has decided on the filters that were let through. */
+    /** Logs if the session has refused a filter because of a limit. */
     static void answered(ClientConnection connection, Suback answer) {
         if (answer.reasons().contains(ReasonCode.QUOTA_EXCEEDED)) {
             LOG.info(
@@ -296,7 +298,8 @@ public final class SubscribeFlow {
     }
 
     /**
-     * The highest QoS up to that one with which the client may subscribe; null if there is none.
+     * Returns the highest QoS, up to the wanted one, at which the client may subscribe, or null if
+     * there is none.
      */
     private @Nullable QoS allowed(TopicFilter filter, QoS wanted) {
         for (int level = wanted.level(); level >= 0; level--) {

@@ -25,7 +25,7 @@ import io.carillon.topic.TopicSets;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The way to a transient session: it is here. */
+/** The link to a transient session, which lives with its connection. */
 @OnEventLoop
 public final class TransientLink implements SessionLink {
     private static final int SUBSCRIPTIONS_TOLD_MAX = 1_000;
@@ -85,7 +85,8 @@ public final class TransientLink implements SessionLink {
             case Pubrec pubrec -> {
                 Pubrel pubrel = session.pubrec(pubrec);
                 if (pubrel != null) {
-                    connection.write(pubrel); // at once, so in their order [MQTT3-4.6.0-4]
+                    connection.write(
+                            pubrel); // sent at once, which keeps their order [MQTT3-4.6.0-4]
                 }
             }
             case Pubcomp pubcomp -> session.pubcomp(pubcomp);
@@ -99,12 +100,12 @@ public final class TransientLink implements SessionLink {
         writable();
     }
 
-    /** A QoS 2 PUBLISH has come; false if it is a repeat. */
+    /** Records a QoS 2 PUBLISH. Returns false for a retransmission. */
     public boolean receive(int packetId) {
         return session.receive(packetId);
     }
 
-    /** A QoS 2 PUBLISH is refused. */
+    /** Forgets a refused QoS 2 PUBLISH. */
     public void refuse(int packetId) {
         session.refuse(packetId);
     }
@@ -133,7 +134,7 @@ public final class TransientLink implements SessionLink {
         }
     }
 
-    /** For operators. */
+    /** Describes the session for operators. */
     public ConnectionInfo.Transient describe(Predicate<Subscription> wanted) {
         return new ConnectionInfo.Transient(
                 session.queueSize(),

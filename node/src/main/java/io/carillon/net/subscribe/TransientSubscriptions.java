@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** SUBSCRIBE and UNSUBSCRIBE of a transient session. */
 @OnEventLoop
 final class TransientSubscriptions {
-    /** So many SUBSCRIBEs may wait for other nodes; then the client is not read from. */
+    /** Reading pauses while this many SUBSCRIBEs wait for other nodes. */
     private static final int SUBSCRIBING_MAX = 16;
 
     private final ClientConnection connection;
@@ -119,7 +119,7 @@ final class TransientSubscriptions {
             workers = workers == null ? new LinkedHashMap<>() : workers;
             return ReasonCode.granted(QoS.AT_LEAST_ONCE); // it joins after SUBACK
         }
-        // In place of the old one, at one moment: no message is lost [MQTT-3.8.4-4].
+        // Replaces the old subscription atomically, so that no message is lost [MQTT-3.8.4-4].
         subscriber.route(subscription);
         if (StreamFilter.of(subscription.filter()) != null) {
             subscriber
@@ -227,8 +227,8 @@ final class TransientSubscriptions {
 
     /**
      * [MQTT-3.10.4-2] [MQTT-3.10.4-4] [MQTT-3.10.4-5] [MQTT-3.10.4-6] [MQTT-3.11.3-1]
-     * [MQTT3-3.10.4-2] [MQTT3-3.10.4-4] [MQTT3-3.10.4-5] [MQTT3-3.10.4-6]. What was sent, or waits,
-     * stays [MQTT-3.10.4-3] [MQTT3-3.10.4-3].
+     * [MQTT3-3.10.4-2] [MQTT3-3.10.4-4] [MQTT3-3.10.4-5] [MQTT3-3.10.4-6]. Messages that are queued
+     * or in flight are still delivered [MQTT-3.10.4-3] [MQTT3-3.10.4-3].
      */
     void unsubscribe(Unsubscribe packet) {
         List<ReasonCode> reasons = new ArrayList<>(packet.filters().size());

@@ -5,8 +5,8 @@ import io.netty.util.AttributeKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The common name in the certificate by which a channel's client proved itself to a proxy that the
- * listener believes.
+ * The common name of the certificate with which a channel's client authenticated to a trusted
+ * proxy.
  */
 public final class CertifiedName {
     private static final AttributeKey<String> KEY =
@@ -14,14 +14,14 @@ public final class CertifiedName {
 
     private CertifiedName() {}
 
-    /** Keeps what the proxy says of a channel. */
+    /** Stores the name that the proxy reports. */
     public static void keep(Channel channel, String name) {
         channel.attr(KEY).set(name);
     }
 
-    /** Null unless a proxy has said one. */
+    /** Returns null unless a proxy has reported a name. */
     public static @Nullable String of(Channel channel) {
-        // Asking for an attribute makes it: only where there is one.
+        // Check first, because attr() creates a missing attribute.
         return channel.hasAttr(KEY) ? channel.attr(KEY).get() : null;
     }
 }

@@ -7,9 +7,7 @@ import java.net.SocketAddress;
 
 /** The address of a client: what a trusted proxy reports, or else the other end of the socket. */
 public final class ClientAddress {
-    /**
-     * Of a client of which its proxy says no address. It is in no network, and not on this host.
-     */
+    /** For a client whose proxy reports no address. It matches no network, and is not local. */
     public static final SocketAddress UNKNOWN = InetSocketAddress.createUnresolved("unknown", 0);
 
     private static final AttributeKey<SocketAddress> FORWARDED =
@@ -23,17 +21,17 @@ public final class ClientAddress {
     }
 
     public static SocketAddress of(Channel channel) {
-        // Asking for an attribute makes it: only where there is one.
+        // Check first, because attr() creates a missing attribute.
         SocketAddress forwarded = channel.hasAttr(FORWARDED) ? channel.attr(FORWARDED).get() : null;
         return forwarded == null ? channel.remoteAddress() : forwarded;
     }
 
-    /** For logs: address and port, without a name look-up. */
+    /** Formats the address and port for logs, without a DNS lookup. */
     public static String text(Channel channel) {
         return text(of(channel));
     }
 
-    /** The same of an address. */
+    /** Formats an address in the same way. */
     public static String text(SocketAddress address) {
         if (!(address instanceof InetSocketAddress inet)) {
             return String.valueOf(address);

@@ -20,15 +20,18 @@ public final class ClientCertificate {
 
     private ClientCertificate() {}
 
-    /** The certificate; null without TLS, before its handshake, and if the client has none. */
+    /**
+     * Returns the certificate. It is null without TLS, before the handshake, and if the client has
+     * none.
+     */
     public static @Nullable X509Certificate of(Channel channel) {
-        // Asking for an attribute makes it: only where there is one.
+        // Check first, because attr() creates a missing attribute.
         return channel.hasAttr(KEY) ? channel.attr(KEY).get() : null;
     }
 
     /**
-     * When it ends, or the first one above it by which it was accepted; null if there is none, or
-     * the listener accepts it whatever its time is.
+     * Returns the earliest expiry in the certificate's accepted chain. It is null if there is no
+     * certificate, or if the listener ignores validity periods.
      */
     public static @Nullable Instant end(Channel channel) {
         return channel.hasAttr(END) ? channel.attr(END).get() : null;

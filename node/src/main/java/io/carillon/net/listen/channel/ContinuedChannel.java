@@ -4,8 +4,8 @@ import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
 
 /**
- * Marks the channel by which a client goes on that was let in by another one: it counts like any
- * other, and nothing that keeps newcomers away stands in its way.
+ * Marks a channel on which an already accepted client continues. It counts towards the limits like
+ * any other, but is never refused by them.
  */
 public final class ContinuedChannel {
     private static final AttributeKey<Boolean> KEY =
@@ -18,7 +18,6 @@ public final class ContinuedChannel {
         channel.attr(KEY).set(true);
     }
 
-    /** False for nearly all. */
     public static boolean isMarked(Channel channel) {
         return channel.hasAttr(KEY);
     }

@@ -4,7 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
 import org.jspecify.annotations.Nullable;
 
-/** Marks channels whose HTTP request came by a proxy, with the header that says so. */
+/** Marks a channel whose HTTP request came through a proxy, with the header that revealed it. */
 public final class ForwardedRequest {
     private static final AttributeKey<String> KEY =
             AttributeKey.valueOf(ForwardedRequest.class, "header");
@@ -15,9 +15,9 @@ public final class ForwardedRequest {
         channel.attr(KEY).set(header);
     }
 
-    /** The header's name; null if no proxy has said so. */
+    /** Returns the header's name, or null if the request had no such header. */
     public static @Nullable String headerOf(Channel channel) {
-        // Asking for an attribute makes it: only where there is one.
+        // Check first, because attr() creates a missing attribute.
         return channel.hasAttr(KEY) ? channel.attr(KEY).get() : null;
     }
 }

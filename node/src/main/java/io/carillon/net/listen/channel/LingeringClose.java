@@ -11,10 +11,10 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets the client read why it is sent away. A socket that is closed while bytes of the client are
- * unread resets the connection, and what was written last is lost with it (RFC 1122, section
- * 4.2.2.13); so the way out is shut first, and what comes in is thrown away until the client closes
- * too: for a while, and up to some bytes.
+ * Lets a client read why it is being disconnected. Closing a socket with unread input resets the
+ * connection, which discards the last bytes written (RFC 1122, section 4.2.2.13). So this shuts
+ * down the output first, and discards input until the client closes too, within limits on time and
+ * bytes.
  */
 @OnEventLoop
 public final class LingeringClose extends ChannelDuplexHandler {
@@ -26,7 +26,7 @@ public final class LingeringClose extends ChannelDuplexHandler {
 
     private LingeringClose() {}
 
-    /** Makes the next close of a channel such a one. On the channel's event loop. */
+    /** Makes the channel's next close a lingering one. Call it on the channel's event loop. */
     public static void prepare(Channel channel) {
         if (channel instanceof DuplexChannel
                 && channel.isActive()

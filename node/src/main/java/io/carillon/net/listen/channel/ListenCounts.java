@@ -3,14 +3,14 @@ package io.carillon.net.listen.channel;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * The counters of listeners. Each only ever grows; any thread.
+ * The listeners' counters, which only increase. Thread-safe.
  *
- * @param acceptFailures times that the system refused to accept a connection
- * @param refusals connections over the limit
- * @param overRate connections that came too soon after others from their address
- * @param tlsFailures handshakes that failed
+ * @param acceptFailures failed accept calls
+ * @param refusals connections over a limit
+ * @param overRate connections over their address's rate limit
+ * @param tlsFailures failed handshakes
  * @param webSocketRefusals HTTP requests that opened no WebSocket
- * @param proxyRefusals connections without a PROXY header of a trusted proxy
+ * @param proxyRefusals connections without a PROXY header from a trusted proxy
  */
 public record ListenCounts(
         LongAdder acceptFailures,

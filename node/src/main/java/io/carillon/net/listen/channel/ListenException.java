@@ -1,8 +1,8 @@
 package io.carillon.net.listen.channel;
 
 /**
- * A listener that cannot start. Its message names the listener, what is wrong and what to do. No
- * stack trace: the message is for whoever runs the broker.
+ * Thrown if a listener cannot start. The message gives the operator the listener, the cause and the
+ * next step, so it has no stack trace.
  */
 public final class ListenException extends Exception {
     private static final long serialVersionUID = 1L;

@@ -5,8 +5,8 @@ import io.netty.util.AttributeKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The origin of the web page for which a browser opened a channel, as the browser says. Source: RFC
- * 6454, 7.
+ * The origin of the web page for which a browser opened a channel, as the browser reports it.
+ * Source: RFC 6454, 7.
  */
 public final class WebOrigin {
     private static final AttributeKey<String> KEY = AttributeKey.valueOf(WebOrigin.class, "origin");
@@ -17,9 +17,9 @@ public final class WebOrigin {
         channel.attr(KEY).set(origin);
     }
 
-    /** Null if no browser said one. */
+    /** Returns null if the request had no Origin header. */
     public static @Nullable String of(Channel channel) {
-        // Asking for an attribute makes it: only where there is one.
+        // Check first, because attr() creates a missing attribute.
         return channel.hasAttr(KEY) ? channel.attr(KEY).get() : null;
     }
 }

@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stands at a listening socket: when the system refuses to accept, as it does when the process has
- * no file descriptor left, it stops accepting for a second instead of trying again at once, and
- * says so at most once a minute. Waiting clients stay in the kernel's queue meanwhile.
+ * Guards a listening socket. When accepting fails, as it does without a free file descriptor, it
+ * pauses for a second instead of retrying at once, and logs at most once a minute. Clients wait in
+ * the kernel's queue meanwhile.
  */
 @OnEventLoop
 public final class AcceptGuard extends ChannelInboundHandlerAdapter {

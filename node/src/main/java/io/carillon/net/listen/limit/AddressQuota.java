@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets an address, or a group that counts as one, have so many connections at once. Bounded by the
- * connections that there are.
+ * Limits the concurrent connections of an address, or of a group of addresses that counts as one.
+ * Its memory is bounded by the open connections.
  */
 @AnyThread
 final class AddressQuota {
@@ -29,8 +29,6 @@ final class AddressQuota {
     private final ThrottledLog line = new ThrottledLog();
 
     /**
-     * Nobody has any yet.
-     *
      * @param connectionsMax 0 for no limit
      */
     AddressQuota(int connectionsMax, AddressGroups groups) {
@@ -38,7 +36,7 @@ final class AddressQuota {
         this.connectionsMax = connectionsMax;
     }
 
-    /** Counts a channel in until it closes; false if its address has as many as it may. */
+    /** Counts a channel until it closes. Returns false if its address is at the limit. */
     boolean admits(Channel channel) {
         InetAddress address = connectionsMax == 0 ? null : address(channel);
         if (address == null) {
@@ -69,7 +67,7 @@ final class AddressQuota {
         }
     }
 
-    /** Of the client; null if it has none. */
+    /** Returns the client's address, or null if it has none. */
     static @Nullable InetAddress address(Channel channel) {
         return ClientAddress.of(channel) instanceof InetSocketAddress inet
                 ? inet.getAddress()

@@ -19,13 +19,13 @@ public final class AddressRate {
     private final RateLimiter limiter;
     private final ThrottledLog line = new ThrottledLog();
 
-    /** So many a second, of which so many may come at once. */
+    /** Creates a token bucket per address, with the given rate and burst. */
     AddressRate(int perSecond, int burst, AddressGroups groups) {
         this.groups = groups;
         this.limiter = new RateLimiter(perSecond, burst, 1 << 16);
     }
 
-    /** That of the limits; null if they have none. */
+    /** Creates the configured limiter, or returns null if there is no limit. */
     public static @Nullable AddressRate of(ListenLimits limits) {
         return limits.connectionsPerSecondMax() == 0
                 ? null
@@ -35,12 +35,12 @@ public final class AddressRate {
                         limits.addresses());
     }
 
-    /** True if a connection would be one too many. Counts nothing. */
+    /** Returns true if a connection would exceed the limit, without counting one. */
     public boolean isUsedUp(InetAddress address) {
         return limiter.isExhausted(groups.of(address).address(), System.nanoTime());
     }
 
-    /** Counts a connection; false if it is one too many. */
+    /** Counts a connection. Returns false if it exceeds the limit. */
     public boolean admits(InetAddress address) {
         boolean admitted = admits(address, System.nanoTime());
         if (!admitted && line.isDue()) {

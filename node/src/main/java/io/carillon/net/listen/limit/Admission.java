@@ -12,16 +12,19 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts connections in, up to limits over all listeners of a kind and for each address. Further
- * ones are told why, a bounded number of them at once, or closed. Any thread.
+ * Admits connections up to the limits for all listeners of a kind and for each address. Further
+ * ones are refused at their CONNECT, a bounded number at a time, or are closed at once.
+ * Thread-safe.
  */
 public final class Admission {
     /** The decision on a new connection. */
     public enum Verdict {
         ADMIT,
-        /** To be told that the broker is full. */
+        /** Refuse its CONNECT, because the broker is full. */
         REFUSE,
-        /** Too many are being told already, or come too fast. */
+        /**
+         * Close it at once: too many refusals are in progress, or its address connects too often.
+         */
         DROP
     }
 
@@ -36,7 +39,7 @@ public final class Admission {
     private final AtomicInteger admitted = new AtomicInteger();
     private final AtomicInteger refusing = new AtomicInteger();
 
-    // One listener each for all channels.
+    // One close listener of each kind, shared by all channels.
     private final ChannelFutureListener admittedClosed = _ -> admitted.decrementAndGet();
     private final ChannelFutureListener refusingClosed = _ -> refusing.decrementAndGet();
 
@@ -59,7 +62,7 @@ public final class Admission {
         this.overRate = counts.overRate();
     }
 
-    /** Decides on a channel; it counts until it closes. */
+    /** Decides on a channel, which is then counted until it closes. */
     public Verdict decide(Channel channel) {
         if (comesTooSoon(channel)) {
             return Verdict.DROP;
@@ -67,12 +70,12 @@ public final class Admission {
         return addresses.admits(channel) && enters(channel) ? Verdict.ADMIT : refuse(channel);
     }
 
-    /** The same before it is known who the client behind a proxy is. */
+    /** Decides on a proxy's channel before its client's address is known. */
     public Verdict decideOnProxied(Channel channel) {
         return enters(channel) ? Verdict.ADMIT : refuse(channel);
     }
 
-    /** Decides on a channel that has been admitted, now that the client's address is known. */
+    /** Decides on an admitted channel once its client's address is known. */
     public Verdict decideOnClient(Channel channel) {
         if (comesTooSoon(channel)) {
             return Verdict.DROP;
@@ -80,7 +83,10 @@ public final class Admission {
         return addresses.admits(channel) ? Verdict.ADMIT : refuse(channel);
     }
 
-    /** Such a one is told nothing: an answer is what floods make expensive. */
+    /**
+     * Checks the rate limit. A connection over it gets no response, because responses make a flood
+     * expensive.
+     */
     private boolean comesTooSoon(Channel channel) {
         InetAddress address =
                 rate == null || ContinuedChannel.isMarked(channel)

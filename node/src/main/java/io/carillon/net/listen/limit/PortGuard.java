@@ -24,10 +24,15 @@ import org.slf4j.LoggerFactory;
 public final class PortGuard extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net.listen");
 
-    /** Those of known users included: more than there are nodes or operators. */
+    /**
+     * Includes authenticated connections, and exceeds any realistic number of nodes or operators.
+     */
     static final int CONNECTIONS_MAX = 1_024;
 
-    /** Room for a TLS handshake, the first call, and what comes before that is looked at. */
+    /**
+     * Enough for a TLS handshake, the first call, and the bytes that arrive before that is
+     * authenticated.
+     */
     static final int NEWCOMER_BYTES_MAX = 512 << 10;
 
     private final String port;
@@ -39,10 +44,8 @@ public final class PortGuard extends ChannelInboundHandlerAdapter {
     private int open;
 
     /**
-     * Nobody has come yet.
-     *
-     * @param port the setting that says where it is
-     * @param refusals counts connections that were closed since there were too many
+     * @param port the name of the setting for the port, for the log
+     * @param refusals counts the connections closed because of a limit
      */
     public PortGuard(String port, LongAdder refusals) {
         this(port, refusals, 1);
@@ -87,7 +90,7 @@ public final class PortGuard extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Nearest to the network in a connection over which nobody has shown who it is. */
+    /** The first handler of a connection that is not authenticated yet. */
     private final class Newcomer extends ChannelInboundHandlerAdapter {
         private final Channel connection;
         private long bytes;

@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connections to a port that are of no use yet: nobody has asked anything, or shown who it is.
- * When there are too many, one of the address with the most of them is closed, that which has
- * waited longest: so whoever opens connections only to keep them keeps nobody else out.
+ * Limits a port's idle or unauthenticated connections. When there are too many, it closes the
+ * oldest one of the address that has the most. So a client that only holds connections open can't
+ * lock others out.
  */
 @OnEventLoop
 public final class WaitingConnections {
@@ -25,23 +25,23 @@ public final class WaitingConnections {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net.listen");
     private static final AddressGroups GROUPS = new AddressGroups(64);
 
-    /** With where each is from, that which has waited longest first. */
+    /** Each connection's address group, oldest first. */
     private final Map<Channel, Network> waiting = new LinkedHashMap<>();
 
     private final String described;
     private final ThrottledLog line = new ThrottledLog();
 
     /**
-     * None is there; the log calls them so, such as "connections to http.bind that ask nothing".
+     * @param described names them in the log, such as "idle connections to http.bind"
      */
     public WaitingConnections(String described) {
         this.described = described;
     }
 
-    /** From now on it waits; false if one had to be closed. */
+    /** Adds a connection. Returns false if one had to be closed. */
     public boolean add(Channel channel) {
         if (!(channel.remoteAddress() instanceof InetSocketAddress remote)) {
-            channel.close(); // it has gone
+            channel.close(); // it is already closed
             return true;
         }
         waiting.put(channel, GROUPS.of(remote.getAddress()));
@@ -52,7 +52,7 @@ public final class WaitingConnections {
         return false;
     }
 
-    /** It has asked something, or shown who it is, or is closed. */
+    /** Removes a connection that has sent a request, authenticated or closed. */
     public void remove(Channel channel) {
         waiting.remove(channel);
     }
@@ -69,7 +69,7 @@ public final class WaitingConnections {
         Channel channel = chosen.getKey();
         Network from = chosen.getValue();
         waiting.remove(channel);
-        // From the lowest handler: others would wait until the other end has said good-bye.
+        // Close at the lowest handler, because others would wait for the peer's close message.
         ChannelHandlerContext lowest = channel.pipeline().firstContext();
         if (lowest != null) { // else another loop has just closed it
             lowest.close();

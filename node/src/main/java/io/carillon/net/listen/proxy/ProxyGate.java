@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stands at a listener behind proxies: only they may connect, and each of their connections has to
- * begin with a PROXY header. Who is refused is told nothing.
+ * Guards a listener behind proxies. Only the trusted proxies may connect, and each connection must
+ * start with a PROXY header. Others are closed without a response.
  */
 @OnEventLoop
 public final class ProxyGate {
@@ -26,9 +26,7 @@ public final class ProxyGate {
     private final ThrottledLog headers = new ThrottledLog();
 
     /**
-     * The entrance of one listener.
-     *
-     * @param timeoutMillis how long a header may take
+     * @param timeoutMillis the time allowed for the header
      */
     public ProxyGate(String listener, ProxyConfig config, long timeoutMillis, LongAdder refusals) {
         this.listener = listener;
@@ -37,7 +35,7 @@ public final class ProxyGate {
         this.refusals = refusals;
     }
 
-    /** True if a channel comes from a proxy; it is closed if not. */
+    /** Returns true if a channel comes from a trusted proxy, and closes it otherwise. */
     public boolean admits(Channel channel) {
         for (Network network : config.networks()) {
             if (network.has(channel.remoteAddress())) {
@@ -58,9 +56,9 @@ public final class ProxyGate {
     }
 
     /**
-     * Reads the header of a channel.
+     * Reads a channel's header.
      *
-     * @param opened builds the pipeline above, once it is known who the client is
+     * @param opened builds the rest of the pipeline once the client's address is known
      */
     public void read(Channel channel, Runnable opened) {
         channel.pipeline()
@@ -69,7 +67,7 @@ public final class ProxyGate {
                         new ProxyHeaderOutcome(this, config.certificates(), timeoutMillis, opened));
     }
 
-    /** The header is missing or no good. */
+    /** Closes a channel whose header is missing or invalid. */
     void refuse(Channel channel, String cause) {
         refusals.increment();
         if (headers.isDue()) {

@@ -8,12 +8,15 @@ import io.netty.handler.codec.haproxy.HAProxyProtocolException;
 import io.netty.util.ReferenceCountUtil;
 
 /**
- * Decodes the header of the PROXY protocol, version 1 or 2, that begins a connection; what follows
- * is handed on as it is. Source: The PROXY protocol, versions 1 and 2, section 2.
+ * Decodes the PROXY protocol header, version 1 or 2, at the start of a connection. Later bytes pass
+ * through unchanged. Source: The PROXY protocol, versions 1 and 2, section 2.
  */
 @OnEventLoop
 final class ProxyHeader extends HAProxyMessageDecoder {
-    /** What a header of version 2 may hold beside addresses: names, and perhaps a certificate. */
+    /**
+     * The limit for a version 2 header's fields beyond the addresses, such as names and a
+     * certificate.
+     */
     private static final int EXTRA_BYTES_MAX = 8 << 10;
 
     private static final byte VERSION_1 = 'P';
@@ -25,7 +28,7 @@ final class ProxyHeader extends HAProxyMessageDecoder {
         super(EXTRA_BYTES_MAX);
     }
 
-    /** The decoder would wait for a line's end where somebody speaks something else. */
+    /** Rejects another protocol at its first byte. The decoder would wait for the end of a line. */
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) throws Exception {
         if (!begun && message instanceof ByteBuf bytes && bytes.isReadable()) {

@@ -23,8 +23,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits for the PROXY header of a connection and keeps who the client is: its address and, if
- * proxies are believed that, the name in its certificate. Then it leaves the pipeline.
+ * Waits for a connection's PROXY header, and stores the client's address and, if the proxy is
+ * trusted with that, its certificate's name. Then it removes itself from the pipeline.
  */
 @OnEventLoop
 final class ProxyHeaderOutcome extends ChannelInboundHandlerAdapter {
@@ -34,7 +34,10 @@ final class ProxyHeaderOutcome extends ChannelInboundHandlerAdapter {
     private final Runnable opened;
     private @Nullable Future<?> late;
 
-    /** Lines behind one that is no header are still read when the channel closes. */
+    /**
+     * Set at a refusal, because lines after an invalid header are still decoded when the channel
+     * closes.
+     */
     private boolean refused;
 
     ProxyHeaderOutcome(
@@ -62,7 +65,7 @@ final class ProxyHeaderOutcome extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** What comes behind a header that is no good ends here. */
+    /** Discards anything that follows an invalid header. */
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         try {
@@ -85,7 +88,10 @@ final class ProxyHeaderOutcome extends ChannelInboundHandlerAdapter {
         context.pipeline().remove(this);
     }
 
-    /** A proxy's own connection, by which it looks whether we are there, stays the proxy's. */
+    /**
+     * Stores the client's details. A proxy's own connection, such as a health check, keeps the
+     * proxy's address.
+     */
     private void keep(Channel channel, HAProxyMessage header) throws CharacterCodingException {
         if (header.command() == HAProxyCommand.LOCAL) {
             return;
@@ -105,7 +111,9 @@ final class ProxyHeaderOutcome extends ChannelInboundHandlerAdapter {
                 : ClientAddress.UNKNOWN;
     }
 
-    /** Null if the client has shown no certificate, or one that the proxy does not trust. */
+    /**
+     * Returns null if the client presented no certificate, or one that the proxy does not trust.
+     */
     private static @Nullable String certifiedName(HAProxyMessage header)
             throws CharacterCodingException {
         for (HAProxyTLV part : header.tlvs()) {
@@ -132,7 +140,7 @@ final class ProxyHeaderOutcome extends ChannelInboundHandlerAdapter {
         return null;
     }
 
-    /** Balancers that only look whether somebody listens end their connections by a reset. */
+    /** A reset is not logged, because load balancers end their TCP health checks that way. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause instanceof IOException) {

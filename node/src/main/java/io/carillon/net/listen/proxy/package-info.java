@@ -1,4 +1,4 @@
-/** The PROXY protocol, by which load balancers name the client. */
+/** The PROXY protocol, with which load balancers report the client's address. */
 @NullMarked
 package io.carillon.net.listen.proxy;
 

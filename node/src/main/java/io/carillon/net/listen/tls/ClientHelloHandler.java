@@ -7,8 +7,8 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.List;
 
 /**
- * Waits for a client's first TLS record, then gives its place to an engine that keeps to the
- * client's {@link RecordLimit}. The engine gets every byte, also of what is not TLS.
+ * Waits for a client's first TLS record, and then replaces itself with an engine that respects the
+ * client's {@link RecordLimit}. The engine gets every byte, even if the input is not TLS.
  */
 @OnEventLoop
 public final class ClientHelloHandler extends ByteToMessageDecoder {

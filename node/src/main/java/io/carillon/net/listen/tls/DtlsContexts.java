@@ -16,19 +16,22 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the engines of DTLS clients, by Java's own library. Its cookies do not depend on the
- * client's address, but on a secret of the context: so addresses are spread over many contexts, in
- * a way that nobody can foresee. A client that asks for a cookie at its own address has one for
- * other addresses about once in a thousand times, and so gains nothing by it.
+ * Creates DTLS engines with the JDK's implementation. Its cookies depend on a secret of the
+ * context, but not on the client's address. So addresses are spread unpredictably over many
+ * contexts. A cookie obtained at one address is then valid for only about one in a thousand others,
+ * which gains an attacker nothing.
  */
 @OnEventLoop
 public final class DtlsContexts {
     private static final int CONTEXTS = 1_024;
 
-    /** Cannot be split into less by the handshake; more than any path takes is of no use. */
+    /**
+     * The handshake can't be split into smaller packets, and larger ones than a path carries are of
+     * no use.
+     */
     private static final int PACKET_BYTES_LEAST = 1_400;
 
-    /** What DTLS adds to a packet, at most. */
+    /** The most that DTLS adds to a packet. */
     private static final int OVERHEAD_BYTES = 100;
 
     /** The largest datagram that is read: a full record, as a certificate chain may fill. */
@@ -58,17 +61,17 @@ public final class DtlsContexts {
         }
     }
 
-    /** The largest datagram with DTLS around it. */
+    /** Returns the size of the largest datagram, including DTLS overhead. */
     public static int packetBytes(int datagramBytesMax) {
         return Math.max(PACKET_BYTES_LEAST, datagramBytesMax + OVERHEAD_BYTES);
     }
 
-    /** True if the files have been read anew since. */
+    /** Returns true if it was created from this material, and so is still current. */
     boolean isOf(TlsMaterial other) {
         return material.equals(other);
     }
 
-    /** A new engine for a client at that address. */
+    /** Creates an engine for a client at that address. */
     SSLEngine engine(InetAddress client) throws GeneralSecurityException {
         int place = (client.hashCode() ^ secret) * 0x9E3779B1 >>> 22;
         SSLContext context = contexts[place];

@@ -30,17 +30,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * DTLS 1.2 between a socket and what reads its datagrams, a session for each address. A client is
- * remembered only once it has sent back the cookie, so once it is where it says it is: until then
- * each of its hellos is answered by an engine that is thrown away. Java's engines have to have seen
- * both hellos; so a new one is first given the one that was answered before, which follows from the
- * other.
+ * Terminates DTLS 1.2 between a socket and the handler of its datagrams, with one session per
+ * address. A client is remembered only after it has returned the cookie, which proves its address.
+ * Until then, each hello is answered by a temporary engine. The JDK's engines must see both hellos,
+ * so a new engine first gets the initial hello, reconstructed from the second.
  */
 @OnEventLoop
 public final class DtlsGate extends ChannelDuplexHandler {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net.listen");
 
-    /** Sessions on which no connection rests yet, or any more. */
+    /** The limit for sessions without a connection. */
     private static final int UNUSED_MAX = 4_096;
 
     private static final long UNUSED_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
@@ -63,10 +62,8 @@ public final class DtlsGate extends ChannelDuplexHandler {
     private DtlsContexts contexts;
 
     /**
-     * The gate of a listener.
-     *
-     * @param material the files as they were read last
-     * @param rate of handshakes, or null for no limit
+     * @param material the most recently loaded certificates
+     * @param rate the rate limit for handshakes, or null for none
      */
     public DtlsGate(
             String listener,
@@ -121,7 +118,7 @@ public final class DtlsGate extends ChannelDuplexHandler {
         } catch (SSLException | GeneralSecurityException | TlsException e) {
             counts.tlsFailures().increment();
             if (session != null && hello == null) {
-                // Who has a session is there: that cannot be said of who sends a hello.
+                // A session's address is verified, whereas that of a hello may be forged.
                 if (!session.isConfirmed()) {
                     LOG.info(
                             "listener {} refused {}: the DTLS handshake failed: {}",
@@ -178,7 +175,7 @@ public final class DtlsGate extends ChannelDuplexHandler {
             ByteBuffer datagram)
             throws SSLException, GeneralSecurityException, TlsException {
         if (hello.hasCookie() && rate != null && rate.isUsedUp(client.getAddress())) {
-            counts.overRate().increment(); // before keys cost anything
+            counts.overRate().increment(); // before any expensive key exchange
             return;
         }
         DtlsSession begun = new DtlsSession(contexts().engine(client.getAddress()), scratch, hello);
@@ -190,7 +187,11 @@ public final class DtlsGate extends ChannelDuplexHandler {
             begun.receive(verified ? datagram : ByteBuffer.wrap(hello.bytes()), ByteBuf::release);
             if (verified) {
                 if (rate != null) {
-                    var _ = rate.admits(client.getAddress()); // nobody else can use it up
+                    var _ =
+                            rate.admits(
+                                    client
+                                            .getAddress()); // the address is verified, so no one
+                                                            // else can exhaust its limit
                 }
                 begin(context, client, begun);
             }
@@ -199,8 +200,8 @@ public final class DtlsGate extends ChannelDuplexHandler {
     }
 
     /**
-     * The client is where it says it is. A session that it had is over: it has forgotten it, or is
-     * another one.
+     * Starts a session for a verified address. It replaces an earlier one, whose client has
+     * restarted or is a different one.
      */
     private void begin(
             ChannelHandlerContext context, InetSocketAddress client, DtlsSession session) {
@@ -233,7 +234,7 @@ public final class DtlsGate extends ChannelDuplexHandler {
         }
     }
 
-    /** What has no session to go by is dropped, as the network might. */
+    /** Drops a datagram that has no session, as the network might. */
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
         DatagramPacket datagram = (DatagramPacket) message;
@@ -257,7 +258,7 @@ public final class DtlsGate extends ChannelDuplexHandler {
         }
     }
 
-    /** Once a second: handshakes that stand still, and sessions that nobody uses. */
+    /** Retransmits stalled handshakes and ends unused sessions. Runs once a second. */
     private void look(ChannelHandlerContext context) {
         for (Map.Entry<InetSocketAddress, DtlsSession> each : List.copyOf(unused.entrySet())) {
             DtlsSession session = each.getValue();

@@ -27,10 +27,10 @@ record DtlsHello(byte[] bytes, int cookieAt) {
     /** Behind the headers and the version; a HelloVerifyRequest has its cookie there. */
     private static final int RANDOM_AT = 25 + 2;
 
-    /** Behind the message's header, its version and its random bytes. */
+    /** After the message's header, its version and its random bytes. */
     private static final int SESSION_AT = RANDOM_AT + 32;
 
-    /** Null if the datagram is something else. */
+    /** Returns null if the datagram is not a ClientHello. */
     static @Nullable DtlsHello read(ByteBuf datagram) {
         int start = datagram.readerIndex();
         if (datagram.readableBytes() <= SESSION_AT) {
@@ -75,7 +75,7 @@ record DtlsHello(byte[] bytes, int cookieAt) {
                         .equals(Unpooled.wrappedBuffer(bytes, cookieAt, length));
     }
 
-    /** The client's first hello, which was answered with the cookie: the same without it. */
+    /** Reconstructs the client's first hello, which is this one without the cookie. */
     byte[] first() {
         int cookie = cookieLength();
         byte[] first = new byte[bytes.length - cookie];

@@ -16,7 +16,7 @@ import javax.net.ssl.SSLEngineResult.Status;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 
-/** DTLS with one client, from its second hello on. Source: RFC 6347. */
+/** A DTLS session with one client, from its second hello on. Source: RFC 6347. */
 @OnEventLoop
 final class DtlsSession {
     /** A flight that is unanswered for this long is sent in smaller fragments. */
@@ -42,15 +42,13 @@ final class DtlsSession {
     private int handshakeSeconds;
     private boolean retransmittedThisSecond;
 
-    /** Connections that rest on it. */
+    /** The connections that use this session. */
     private final List<Channel> links = new ArrayList<>(1);
 
     private long unusedSince;
 
     /**
-     * A session that has not begun.
-     *
-     * @param scratch for whatever is encrypted or decrypted; shared
+     * @param scratch a shared buffer for encryption and decryption
      */
     DtlsSession(SSLEngine engine, ByteBuffer scratch, DtlsHello hello) {
         this.engine = engine;
@@ -66,7 +64,7 @@ final class DtlsSession {
         return output.recordBytesMax();
     }
 
-    /** True if it began with that hello, which came again. */
+    /** Returns true if the hello is a retransmission of the one that started this session. */
     boolean isOf(DtlsHello other) {
         return Arrays.equals(clientRandom, other.random());
     }
@@ -79,7 +77,7 @@ final class DtlsSession {
         return !engine.getSession().getCipherSuite().contains("_NULL_");
     }
 
-    /** What the client is to be sent for all that was done; once. */
+    /** Removes and returns the datagrams to send to the client. */
     List<ByteBuf> takeAnswers() {
         return output.drain();
     }
@@ -151,17 +149,17 @@ final class DtlsSession {
         }
     }
 
-    /** Says goodbye. */
+    /** Sends a close alert. */
     void close() {
         engine.closeOutbound();
         try {
             wrap(NOTHING);
         } catch (SSLException _) {
-            // It is over anyway.
+            // The session is closing anyway.
         }
     }
 
-    /** Does what the handshake wants next, until it waits for the client. */
+    /** Advances the handshake until it has to wait for the client. */
     private void goOn() throws SSLException {
         while (true) {
             switch (engine.getHandshakeStatus()) {
@@ -206,26 +204,29 @@ final class DtlsSession {
         return result;
     }
 
-    /** What was agreed on, and what the client has shown. */
+    /** Returns the negotiated parameters and the client's certificates. */
     SSLSession agreed() {
         return engine.getSession();
     }
 
-    // How long it is kept.
+    // The session's lifetime.
 
-    /** A connection rests on it now. */
+    /** Adds a connection that uses this session. */
     void link(Channel connection) {
         links.add(connection);
     }
 
-    /** A connection has closed; true if none rests on it any more. */
+    /** Removes a closed connection. Returns true if none is left. */
     boolean unlink(Channel connection, long nowNanos) {
         links.remove(connection);
         unusedSince = nowNanos;
         return links.isEmpty();
     }
 
-    /** Another session takes its place: its client has to connect by itself. */
+    /**
+     * Closes its connections when another session replaces it, so that the new client has to
+     * authenticate itself.
+     */
     void replaced() {
         List.copyOf(links).forEach(Channel::close);
     }
@@ -234,7 +235,7 @@ final class DtlsSession {
         unusedSince = nowNanos;
     }
 
-    /** Since when no connection rests on it, if none does. */
+    /** Returns since when it has had no connection, if it has none. */
     long unusedSince() {
         return unusedSince;
     }

@@ -3,11 +3,11 @@ package io.carillon.net.listen.tls;
 import io.netty.buffer.ByteBuf;
 
 /**
- * The size of TLS records that a client asks for in its ClientHello. Small devices have no buffer
- * for the 16 KiB that TLS allows.
+ * The TLS record size that a client requests in its ClientHello. Small devices have no buffer for
+ * the 16 KiB that TLS allows.
  *
  * @param fragmentLength whether it sent max_fragment_length (RFC 6066, 4)
- * @param dataBytesMax what a record may carry by its record_size_limit (RFC 8449)
+ * @param dataBytesMax the most data per record, by its record_size_limit (RFC 8449)
  */
 record RecordLimit(boolean fragmentLength, int dataBytesMax) {
     static final RecordLimit NONE = new RecordLimit(false, 16 << 10);
@@ -21,7 +21,8 @@ record RecordLimit(boolean fragmentLength, int dataBytesMax) {
     private static final int FIXED_BYTES = 3 + 2 + 32;
 
     /**
-     * Reads the body of a client's first record, as far as it makes sense: the engine judges it.
+     * Parses the body of a client's first record as far as possible. Validation is left to the
+     * engine.
      */
     static RecordLimit read(ByteBuf hello) {
         if (!skipToExtensions(hello)) {
@@ -37,11 +38,11 @@ record RecordLimit(boolean fragmentLength, int dataBytesMax) {
             }
             if (type == MAX_FRAGMENT_LENGTH && length == 1) {
                 int code = hello.getByte(hello.readerIndex());
-                // wolfSSL has further codes, for which an engine that knows the extension refuses.
+                // wolfSSL uses further codes, which an engine that supports the extension rejects.
                 fragmentLength = code >= 1 && code <= 4;
             } else if (type == RECORD_SIZE_LIMIT && length == 2) {
                 int limit = hello.getUnsignedShort(hello.readerIndex());
-                // In TLS 1.3 the byte of the content type counts.
+                // In TLS 1.3, the limit includes the content type byte.
                 dataBytesMax = Math.min(dataBytesMax, Math.max(limit, RECORD_SIZE_LIMIT_MIN) - 1);
             }
             hello.skipBytes(length);

@@ -65,7 +65,7 @@ public final class TlsContext implements AutoCloseable {
         this.certified = new CertifiedChannels(material.clients(), config.clientFingerprints());
     }
 
-    /** Reads the files; blocks on them. */
+    /** Loads the files, blocking on them. */
     public static TlsContext of(String listener, TlsConfig config, long handshakeTimeoutMillis)
             throws ListenException {
         try {
@@ -76,7 +76,7 @@ public final class TlsContext implements AutoCloseable {
         }
     }
 
-    /** The library that does it, for the log. */
+    /** Names the TLS library, for the log. */
     static String engine() {
         return OpenSsl.isAvailable() ? OpenSsl.versionString() : "the JDK's TLS";
     }
@@ -86,7 +86,7 @@ public final class TlsContext implements AutoCloseable {
         SslHandler handler = (limit.fragmentLength() ? fragmenting : context).newHandler(allocator);
         handler.setWrapDataSize(limit.dataBytesMax());
         handler.setHandshakeTimeoutMillis(
-                0); // TlsOutcome has counted since the connection was accepted
+                0); // TlsOutcome has timed it since the connection was accepted
         return handler;
     }
 
@@ -94,17 +94,17 @@ public final class TlsContext implements AutoCloseable {
         return handshakeTimeoutMillis;
     }
 
-    /** The files as they were read last, for DTLS: that has engines of its own. */
+    /** Returns the most recently loaded certificates, for DTLS, which has its own engines. */
     public TlsMaterial material() {
         return material;
     }
 
-    /** Its connections whose clients have a certificate. */
+    /** Returns its connections whose clients have a certificate. */
     public CertifiedChannels certified() {
         return certified;
     }
 
-    /** All that it reads. */
+    /** Returns all files that it reads. */
     public List<Path> files() {
         List<Path> files = new ArrayList<>(List.of(config.certificate(), config.privateKey()));
         config.clientCa().ifPresent(files::add);
@@ -112,7 +112,7 @@ public final class TlsContext implements AutoCloseable {
         return files;
     }
 
-    /** When the certificate in use ends. */
+    /** Returns when the certificate in use expires. */
     public Instant expiry() {
         return expiry;
     }
@@ -122,8 +122,8 @@ public final class TlsContext implements AutoCloseable {
     }
 
     /**
-     * Reads the files again, and ends the connections of clients whose certificates are revoked;
-     * blocks on them. Why the old ones stay in force, or null.
+     * Reloads the files, blocking on them, and disconnects clients whose certificates are revoked.
+     * Returns why the old files stay in use, or null on success.
      */
     public synchronized @Nullable String reload() {
         if (closed) {
@@ -134,7 +134,8 @@ public final class TlsContext implements AutoCloseable {
             SslContext freshFragmenting = build(config, read, SslProvider.JDK);
             SslContext fresh = build(config, read, fastestProvider());
             TicketKeys.install(fresh, read, config, ticketSecrets);
-            // A loop may be about to use the one in force: it is let go when it is replaced twice.
+            // A loop may be about to use the current context, so it is released only at the next
+            // reload.
             ReferenceCountUtil.release(replaced);
             replaced = context;
             context = fresh;
@@ -165,7 +166,7 @@ public final class TlsContext implements AutoCloseable {
         }
     }
 
-    /** Lets go of the library's memory; connections that are open keep theirs. */
+    /** Releases the library's memory. Open connections keep their references. */
     @Override
     public synchronized void close() {
         if (!closed) {
@@ -192,7 +193,7 @@ public final class TlsContext implements AutoCloseable {
                                     case REQUIRED -> ClientAuth.REQUIRE;
                                 });
         if (provider != SslProvider.JDK) {
-            // Netty would compress the same chain anew at each handshake.
+            // Disable compression, or Netty would compress the same chain again at each handshake.
             builder.option(
                     OpenSslContextOption.CERTIFICATE_COMPRESSION_ALGORITHMS,
                     OpenSslCertificateCompressionConfig.newBuilder().build());
@@ -204,7 +205,7 @@ public final class TlsContext implements AutoCloseable {
             builder.trustManager(material.clients());
         }
         if (!config.ciphers().isEmpty()) {
-            // Java's engine fails each handshake for a name that only BoringSSL knows.
+            // The JDK's engine fails every handshake if a cipher's name is known only to BoringSSL.
             builder.ciphers(
                     config.ciphers(),
                     provider == fastestProvider()

@@ -2,7 +2,9 @@ package io.carillon.net.listen.tls;
 
 import org.jspecify.annotations.Nullable;
 
-/** Certificates or keys that TLS cannot start with; the message names the file and the cause. */
+/**
+ * Thrown for certificates or keys that TLS cannot use. The message names the file and the cause.
+ */
 public final class TlsException extends Exception {
     private static final long serialVersionUID = 1L;
 

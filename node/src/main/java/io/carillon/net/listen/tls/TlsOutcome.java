@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Waits for the end of a TLS handshake: keeps the client's certificate for its authentication, or
- * says and counts why there is no connection. Then it leaves the pipeline.
+ * Waits for the end of a TLS handshake. It stores the client's certificate for authentication, or
+ * logs and counts the failure. Then it removes itself from the pipeline.
  */
 @OnEventLoop
 public final class TlsOutcome extends ChannelInboundHandlerAdapter {
@@ -81,7 +81,8 @@ public final class TlsOutcome extends ChannelInboundHandlerAdapter {
         } else if (outcome.isSuccess()) {
             SslHandler handler = context.pipeline().get(SslHandler.class);
             SSLEngine engine = handler.engine();
-            if (engine.getWantClientAuth() || engine.getNeedClientAuth()) { // else it would throw
+            if (engine.getWantClientAuth()
+                    || engine.getNeedClientAuth()) { // otherwise asking for the certificate throws
                 try {
                     tls.certified().add(context.channel(), engine.getSession());
                 } catch (CertificateException e) {
@@ -91,7 +92,7 @@ public final class TlsOutcome extends ChannelInboundHandlerAdapter {
             }
             context.pipeline().remove(this);
         } else if (outcome.cause() instanceof ClosedChannelException) {
-            // It went away by itself, as balancers do that only look whether somebody listens.
+            // The peer closed the connection, as load balancers do in a TCP health check.
             LOG.debug(
                     "listener {}: {} disconnected during the TLS handshake",
                     tls.listener(),
@@ -113,7 +114,7 @@ public final class TlsOutcome extends ChannelInboundHandlerAdapter {
 
     private void refuse(ChannelHandlerContext context, String reason) {
         if (timeout == null) {
-            return; // closing fails the handshake once more
+            return; // closing fails the handshake a second time
         }
         stopTimeout();
         counts.tlsFailures().increment();
@@ -136,11 +137,11 @@ public final class TlsOutcome extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        // The event above tells the same with less around it.
+        // The handshake event above reports the same error more concisely.
         context.close();
     }
 
-    /** The first cause of all: those above it only say that TLS has a problem. */
+    /** Returns the root cause's message. The wrapping exceptions say only that TLS failed. */
     private static String reason(Throwable failure) {
         Throwable cause = failure;
         while (cause.getCause() != null) {

@@ -18,8 +18,8 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Carries MQTT's bytes in WebSocket frames. Where a frame ends means nothing: one may hold many
- * packets or a part of one [MQTT-6.0.0-2] [MQTT3-6.0.0-2].
+ * Carries MQTT bytes in WebSocket frames. Frame boundaries have no meaning: a frame may hold many
+ * packets or part of one [MQTT-6.0.0-2] [MQTT3-6.0.0-2].
  */
 @OnEventLoop
 final class WebSocketBytes extends ChannelDuplexHandler {
@@ -48,13 +48,13 @@ final class WebSocketBytes extends ChannelDuplexHandler {
                 context.writeAndFlush(close).addListener(_ -> context.close());
             }
             case TextWebSocketFrame text -> {
-                // Any other data frame than a binary one ends the connection [MQTT-6.0.0-1]
+                // Any data frame other than a binary one closes the connection [MQTT-6.0.0-1]
                 // [MQTT3-6.0.0-1].
                 text.release();
                 close(context, WebSocketCloseStatus.INVALID_MESSAGE_TYPE, context.newPromise());
             }
             default -> {
-                // Bytes that came behind the request, before it was answered.
+                // Bytes that followed the HTTP request before it was answered.
                 ReferenceCountUtil.release(message);
                 close(context, WebSocketCloseStatus.PROTOCOL_ERROR, context.newPromise());
             }
@@ -80,7 +80,7 @@ final class WebSocketBytes extends ChannelDuplexHandler {
                 promise);
     }
 
-    /** Says goodbye in WebSocket's way, unless the client does not read. */
+    /** Sends a close frame first, unless the client is not reading. */
     @Override
     public void close(ChannelHandlerContext context, ChannelPromise promise) {
         close(context, WebSocketCloseStatus.NORMAL_CLOSURE, promise);
@@ -108,7 +108,7 @@ final class WebSocketBytes extends ChannelDuplexHandler {
         LingeringClose.prepare(context.channel());
         context.writeAndFlush(new CloseWebSocketFrame(status))
                 .addListener(_ -> context.close(promise));
-        // Past what lingers below; and not by closeForcibly, which tells nobody above.
+        // Bypasses the lingering close below. closeForcibly would not notify the handlers above.
         var late =
                 context.executor()
                         .schedule(
@@ -131,7 +131,7 @@ final class WebSocketBytes extends ChannelDuplexHandler {
         if (context.channel().isWritable()) {
             context.writeAndFlush(new PongWebSocketFrame(ping.content()));
         } else {
-            ping.release(); // who does not read its answers gets none
+            ping.release(); // a client that does not read gets no pongs
         }
     }
 }

@@ -15,9 +15,9 @@ import io.netty.handler.codec.http.websocketx.WebSocketFrameDecoder;
 import java.util.List;
 
 /**
- * Reads a client's WebSocket frames (RFC 6455, section 5) and hands on what they carry as it comes.
- * So a frame may be of any length, and takes no memory: browsers put all that they publish in a
- * moment into one.
+ * Decodes a client's WebSocket frames (RFC 6455, section 5), and forwards their data as it arrives.
+ * So a frame of any length needs no buffer, which matters because browsers put all that they
+ * publish at one moment into one frame.
  */
 @OnEventLoop
 final class WebSocketFrames extends ByteToMessageDecoder implements WebSocketFrameDecoder {
@@ -37,16 +37,16 @@ final class WebSocketFrames extends ByteToMessageDecoder implements WebSocketFra
     private static final int PING = 9;
     private static final int PONG = 10;
 
-    /** What of the data frame at hand has not come. */
+    /** The bytes of the current data frame that have not arrived. */
     private long left;
 
-    /** Its mask, turned to the next byte. */
+    /** Its mask, rotated to the next byte. */
     private int mask;
 
-    /** Whether the last data frame said that another one follows. */
+    /** Whether the last data frame announced a continuation. */
     private boolean unfinished;
 
-    /** Whether nothing counts any more. */
+    /** Whether further input is discarded. */
     private boolean over;
 
     @Override
@@ -94,11 +94,13 @@ final class WebSocketFrames extends ByteToMessageDecoder implements WebSocketFra
         mask = key;
         left = length;
         if (opcode == TEXT) {
-            out.add(new TextWebSocketFrame()); // whatever it says: nobody reads it
+            out.add(
+                    new TextWebSocketFrame()); // its content is irrelevant, because text frames are
+                                               // rejected
         }
     }
 
-    /** In the shortest of three forms. */
+    /** Reads the length, which must use the shortest of the three forms. */
     private long length(ByteBuf in, int at, int length7) {
         if (length7 < SHORT_FOLLOWS) {
             return length7;
@@ -137,7 +139,7 @@ final class WebSocketFrames extends ByteToMessageDecoder implements WebSocketFra
         left -= count;
     }
 
-    /** The same bytes, by eight at a time. */
+    /** Unmasks the bytes in place, eight at a time. */
     private static ByteBuf unmasked(ByteBuf bytes, int mask) {
         long twice = (long) mask << Integer.SIZE | Integer.toUnsignedLong(mask);
         int to = bytes.writerIndex();

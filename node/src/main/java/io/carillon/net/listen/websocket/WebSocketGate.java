@@ -41,8 +41,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the one HTTP request of a WebSocket listener: opens the WebSocket, or answers what is wrong
- * with it and closes. No extension is agreed on, so frames come as they are.
+ * Handles the only HTTP request on a WebSocket listener: opens the WebSocket, or responds with the
+ * problem and closes. No extension is negotiated, so frames are never compressed.
  */
 @OnEventLoop
 public final class WebSocketGate extends SimpleChannelInboundHandler<FullHttpRequest> {
@@ -113,7 +113,7 @@ public final class WebSocketGate extends SimpleChannelInboundHandler<FullHttpReq
         context.close();
     }
 
-    /** Offering {@code mqtt} is a must for clients [MQTT-6.0.0-3] [MQTT3-6.0.0-3]. */
+    /** Clients must offer {@code mqtt} [MQTT-6.0.0-3] [MQTT3-6.0.0-3]. */
     private void refuseProtocol(ChannelHandlerContext context, FullHttpRequest request) {
         refuse(
                 context,
@@ -140,9 +140,10 @@ public final class WebSocketGate extends SimpleChannelInboundHandler<FullHttpReq
         if (forwarding != null) {
             ForwardedRequest.keep(context.channel(), forwarding);
         }
-        // First: what the HTTP codec holds of bytes behind the request must not pass for MQTT.
+        // First, so that bytes which the HTTP codec buffered after the request are not taken for
+        // MQTT.
         context.pipeline().replace(this, null, new WebSocketBytes());
-        // It puts the frame codec in front, and takes the HTTP codec out once it has answered.
+        // The handshake adds the frame codec, and removes the HTTP codec after its response.
         new Handshake(subProtocol).handshake(context.channel(), request);
     }
 

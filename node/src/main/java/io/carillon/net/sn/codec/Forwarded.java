@@ -6,21 +6,21 @@ import io.netty.buffer.ByteBufUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The header that a forwarder puts before the packets of the nodes behind it, and expects before
- * the answers. Source: MQTT-SN 1.2, 5.5.
+ * The header that a forwarder adds to the packets of the nodes behind it, and expects on the
+ * responses. Source: MQTT-SN 1.2, 5.5.
  *
- * @param node the id of the wireless node, in hexadecimal digits
+ * @param node the wireless node's ID in hexadecimal
  */
 public record Forwarded(String node) {
     private static final int HEADER_BYTES = 3;
 
-    /** How far a packet is broadcast in the wireless network: not at all, as it is for one node. */
+    /** The broadcast radius in the wireless network: none, since the packet is for one node. */
     private static final int CONTROL = 0;
 
     /**
-     * Reads it if the datagram begins with it; then the packet is what is left.
+     * Reads the header if the datagram starts with one, leaving the packet in the buffer.
      *
-     * @throws MalformedDatagram if it does not end within the datagram
+     * @throws MalformedDatagram if its length is invalid
      */
     public static @Nullable Forwarded read(ByteBuf in) throws MalformedDatagram {
         int start = in.readerIndex();
@@ -36,7 +36,7 @@ public record Forwarded(String node) {
         return new Forwarded(node);
     }
 
-    /** The packet behind this header; its buffer is released. */
+    /** Returns the packet with this header, and releases the packet's buffer. */
     public ByteBuf wrap(ByteBuf packet, ByteBufAllocator allocator) {
         byte[] id = ByteBufUtil.decodeHexDump(node);
         int length = HEADER_BYTES + id.length;

@@ -1,6 +1,9 @@
 package io.carillon.net.sn.codec;
 
-/** A datagram that holds no packet of MQTT-SN. No stack trace: anybody can send one. */
+/**
+ * Thrown for a datagram without a valid MQTT-SN packet. Has no stack trace, because anyone can send
+ * one.
+ */
 public final class MalformedDatagram extends Exception {
     private static final long serialVersionUID = 1L;
 

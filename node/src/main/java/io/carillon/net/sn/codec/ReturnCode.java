@@ -3,7 +3,7 @@ package io.carillon.net.sn.codec;
 /** The outcome of a request. Source: MQTT-SN 1.2, 5.3.10. */
 public enum ReturnCode {
     ACCEPTED(0),
-    /** Rejected now; to be tried again after a while. */
+    /** Rejected temporarily; the client should retry later. */
     CONGESTION(1),
     INVALID_TOPIC_ID(2),
     NOT_SUPPORTED(3);
@@ -19,7 +19,7 @@ public enum ReturnCode {
         return value;
     }
 
-    /** The code of a byte; the reserved ones are rejections. */
+    /** Decodes a byte. Reserved values are rejections. */
     static ReturnCode of(int value) {
         return switch (value) {
             case 0 -> ACCEPTED;

@@ -36,20 +36,20 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** Turns a datagram into the packet that it holds. Any thread. */
+/** Decodes a datagram's packet. Thread-safe. */
 public final class SnDecoder {
     private SnDecoder() {}
 
     /**
-     * The packet of a datagram, which it must fill; the bytes are read, and stay the caller's.
+     * Decodes the packet, which must fill the datagram. The caller keeps ownership of the buffer.
      *
-     * @throws MalformedDatagram if the bytes are no packet
+     * @throws MalformedDatagram if the bytes are not a valid packet
      */
     public static SnPacket decode(ByteBuf in) throws MalformedDatagram {
         int size = in.readableBytes();
         expect(in, 2);
         int length = in.readUnsignedByte();
-        if (length == 1) { // three bytes of length, 5.2.1
+        if (length == 1) { // a three-byte length (5.2.1)
             expect(in, 3);
             length = in.readUnsignedShort();
         }
@@ -144,7 +144,7 @@ public final class SnDecoder {
                 rest(in));
     }
 
-    /** What SUBSCRIBE and UNSUBSCRIBE are about. */
+    /** Reads the topic of a SUBSCRIBE or UNSUBSCRIBE. */
     private static SnTopic filter(int flags, ByteBuf in) throws MalformedDatagram {
         return switch (flags & SnFlags.TOPIC_KIND) {
             case 0 -> new FullName(text(in));

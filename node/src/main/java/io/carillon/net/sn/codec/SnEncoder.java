@@ -4,9 +4,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.nio.charset.StandardCharsets;
 
-/** Turns a packet into the bytes of a datagram. Any thread. */
+/** Encodes a packet as a datagram. Thread-safe. */
 public final class SnEncoder {
-    /** A length below that takes one byte. */
+    /** The largest length that fits in one byte. */
     private static final int SHORT_MAX = 255;
 
     private static final int LENGTH_BYTES = 3;
@@ -15,7 +15,7 @@ public final class SnEncoder {
 
     /** A new buffer with the packet. */
     public static ByteBuf encode(SnPacket packet, ByteBufAllocator allocator) {
-        // Room for the longer form of the length; where one byte does, the first two are skipped.
+        // Reserve the three-byte length. If one byte suffices, the first two are skipped.
         ByteBuf out = allocator.directBuffer(room(packet)).writeZero(LENGTH_BYTES);
         write(packet, out);
         int length = out.readableBytes();

@@ -1,24 +1,27 @@
 package io.carillon.net.sn.codec;
 
-/** A packet of MQTT-SN. Source: MQTT-SN 1.2, 5.4, in its order. */
+/** An MQTT-SN packet. The types are in the order of MQTT-SN 1.2, 5.4. */
 public sealed interface SnPacket {
     /** The QoS of a PUBLISH without a connection: -1. */
     int QOS_OPEN = -1;
 
-    /** A gateway says now and then that it is there. */
+    /** A gateway's periodic announcement. */
     record Advertise(int gatewayId, int durationSeconds) implements SnPacket {}
 
     /** A client looks for a gateway. */
     record SearchGw(int radius) implements SnPacket {}
 
-    /** The answer; the address that clients add when they answer for a gateway is left out. */
+    /**
+     * The response to SEARCHGW. The address that clients add when they respond for a gateway is
+     * omitted.
+     */
     record GwInfo(int gatewayId) implements SnPacket {}
 
     /**
-     * A client asks to be let in.
+     * A client asks to connect.
      *
-     * @param will whether it is to be asked for its will
-     * @param durationSeconds its keep alive, 0 for none
+     * @param will whether it should be asked for its will
+     * @param durationSeconds its keep alive, or 0 for none
      */
     record Connect(
             boolean will,
@@ -32,7 +35,7 @@ public sealed interface SnPacket {
 
     record WillTopicReq() implements SnPacket {}
 
-    /** The topic of the will; an empty one says that there is no will. */
+    /** The will's topic. An empty one means that there is no will. */
     record WillTopic(int qos, boolean retain, String topic) implements SnPacket {}
 
     record WillMsgReq() implements SnPacket {}
@@ -40,7 +43,7 @@ public sealed interface SnPacket {
     record WillMsg(byte[] message) implements SnPacket {}
 
     /**
-     * A topic gets an id: asked for by a client, or told by the gateway.
+     * Registers a topic's ID, at a client's request or from the gateway.
      *
      * @param topicId 0 from a client
      */
@@ -56,13 +59,13 @@ public sealed interface SnPacket {
      */
     record Publish(boolean dup, int qos, boolean retain, SnTopic topic, int msgId, byte[] payload)
             implements SnPacket {
-        /** The same with another flag. */
+        /** Returns a copy with that DUP flag. */
         public Publish withDup(boolean other) {
             return new Publish(other, qos, retain, topic, msgId, payload);
         }
     }
 
-    /** The answer to QoS 1, and to whatever cannot be taken. */
+    /** The response to a QoS 1 message, and to any message that is rejected. */
     record Puback(int topicId, int msgId, ReturnCode code) implements SnPacket {}
 
     record Pubrec(int msgId) implements SnPacket {}
@@ -74,9 +77,9 @@ public sealed interface SnPacket {
     record Subscribe(boolean dup, int qos, int msgId, SnTopic topic) implements SnPacket {}
 
     /**
-     * The answer to SUBSCRIBE.
+     * The response to SUBSCRIBE.
      *
-     * @param topicId under which messages come, or 0 if they have different topics
+     * @param topicId the ID of its messages' topic, or 0 if they can have different topics
      */
     record Suback(int qos, int topicId, int msgId, ReturnCode code) implements SnPacket {}
 
@@ -85,27 +88,27 @@ public sealed interface SnPacket {
     record Unsuback(int msgId) implements SnPacket {}
 
     /**
-     * A client is alive, or awake for a while.
+     * A client is alive, or briefly awake.
      *
-     * @param clientId of a client that sleeps, else empty
+     * @param clientId empty unless the client is sleeping
      */
     record Pingreq(String clientId) implements SnPacket {}
 
     record Pingresp() implements SnPacket {}
 
     /**
-     * A client leaves or falls asleep, or is told to connect again.
+     * A client disconnects or goes to sleep, or is told to reconnect.
      *
      * @param durationSeconds how long it sleeps, or 0
      */
     record Disconnect(int durationSeconds) implements SnPacket {}
 
-    /** Another topic for the will; an empty one deletes the will. */
+    /** A new topic for the will. An empty one deletes the will. */
     record WillTopicUpd(int qos, boolean retain, String topic) implements SnPacket {}
 
     record WillTopicResp(ReturnCode code) implements SnPacket {}
 
-    /** Another message for the will. */
+    /** A new message for the will. */
     record WillMsgUpd(byte[] message) implements SnPacket {}
 
     record WillMsgResp(ReturnCode code) implements SnPacket {}

@@ -27,7 +27,7 @@ public sealed interface SnTopic {
             return 2;
         }
 
-        /** The name; one without sense, such as half a character, has a replacement in it. */
+        /** Returns the name. Invalid UTF-8 is decoded with a replacement character. */
         public String name() {
             return new String(new byte[] {(byte) (id >> 8), (byte) id}, StandardCharsets.UTF_8);
         }
@@ -49,6 +49,6 @@ public sealed interface SnTopic {
     /** The lowest two bits of the flags. */
     int kind();
 
-    /** The two bytes that stand for it, 0 to 65,535; 0 for a full name. */
+    /** Returns its two-byte value, or 0 for a full name. */
     int id();
 }

@@ -1,6 +1,6 @@
 package io.carillon.net.sn.codec;
 
-/** The bytes that tell packets apart. Source: MQTT-SN 1.2, 5.2.2. */
+/** The packet type bytes. Source: MQTT-SN 1.2, 5.2.2. */
 final class SnType {
     static final int ADVERTISE = 0x00;
     static final int SEARCHGW = 0x01;

@@ -1,6 +1,6 @@
 /**
- * The packets of MQTT-SN 1.2 and their bytes. A datagram holds one packet, or one in the
- * encapsulation of a forwarder. Source: MQTT-SN 1.2, section 5.
+ * The packets of MQTT-SN 1.2 and their encoding. A datagram holds one packet, optionally
+ * encapsulated by a forwarder. Source: MQTT-SN 1.2, section 5.
  */
 @NullMarked
 package io.carillon.net.sn.codec;
