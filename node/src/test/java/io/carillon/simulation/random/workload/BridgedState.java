@@ -137,8 +137,9 @@ final class BridgedState {
             Topic topic = Topic.of(name);
             Publication deletion =
                     new Publication(Message.of(topic, new byte[0]), QoS.AT_LEAST_ONCE, true, null);
-            Core core = run.anyReadyNode().core();
-            var _ = core.messages().publish(deletion, core.trie().match(topic), _ -> {});
+            for (Core core : List.of(remote.core(), run.anyReadyNode().core())) {
+                var _ = core.messages().publish(deletion, core.trie().match(topic), _ -> {});
+            }
         }
     }
 }
