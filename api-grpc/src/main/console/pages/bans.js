@@ -5,6 +5,7 @@ import { call, may } from '../api.js';
 import { ask } from '../parts/dialog.js';
 import { ago, expiry, name, visible } from '../parts/format.js';
 import { choice, field } from '../parts/forms.js';
+import { WILLS } from '../parts/impact.js';
 import { heading, table } from '../parts/layout.js';
 import { Pager } from '../parts/pager.js';
 import { html } from '../toolkit.js';
@@ -42,7 +43,7 @@ export function addBan(clientId) {
   const target = clientId
     ? []
     : [choice('Type', 'kind', KINDS), field('Value', 'value', { required: true, hint: 'sensor-7, or 10.0.0.0/8' })];
-  const question = html`Disconnect ${clientId ? name(clientId) : 'matching clients'} and reject new connections on all nodes?`;
+  const question = html`Disconnect ${clientId ? name(clientId) : 'matching clients'} and reject new connections on all nodes? ${WILLS}`;
   return ask(
     'Ban',
     question,

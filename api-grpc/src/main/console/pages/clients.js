@@ -131,9 +131,9 @@ export const clientTable = (view, all, none, label = 'Clients') =>
       State: (each) => [clientState(each), note(ago(each.connection?.since ?? each.session?.awaySince))],
       User: (each) => name(each.connection?.userName ?? each.session?.userName ?? ''),
       ...(all?.some((each) => each.connection) && {
-Address: ({ connection }) => connection && [connection.address, note(`MQTT ${connection.protocol}`)],
-      Node: (each) => nodeLink(each.connection?.node ?? ''),
-}),
+        Address: ({ connection }) => connection && [connection.address, note(`MQTT ${connection.protocol}`)],
+        Node: (each) => nodeLink(each.connection?.node ?? ''),
+      }),
       '>Subscriptions': (each) => count(each.subscriptionCount),
       '>Queued': ({ queue }) => [count(queue?.messages), note(Number(queue?.bytes) && bytes(queue?.bytes))],
       ...(may('ClientService/DisconnectClient') && { Actions: (each) => clientActions(view, each.clientId, each) }),

@@ -21,7 +21,9 @@ export function problems(view) {
    * @param {string} none
    */
   const list = (all, noun, none) =>
-    all?.length ? [total(all, noun), problemList(all)] : html`<p class="quiet ${all ? '' : 'loading'}">${all ? none : 'Loading…'}</p>`;
+    all?.length
+      ? [total(all, noun), problemList(all)]
+      : html`<p class="quiet ${all ? '' : 'loading'}">${all ? none : 'Loading…'}</p>`;
 
   view.show(() => [
     heading('Problems', cluster && finalizeButton(view, cluster)),

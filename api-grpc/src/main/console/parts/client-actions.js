@@ -41,7 +41,7 @@ export function clientActions(view, clientId, found) {
   const remove = () =>
     ask(
       'Delete',
-      html`Disconnect ${name(clientId)} and delete its subscriptions and queued messages?`,
+      html`Disconnect ${name(clientId)} and delete its subscriptions and queued messages? Its last will is published.`,
       [],
       async () => {
         const { droppedMessages } = await call('ClientService/DeleteSession', { clientId });

@@ -7,6 +7,8 @@ import { missing, table } from './layout.js';
 
 /** @typedef {{ laggingNodes: string[], impact?: AccessImpact, warnings?: string[] }} Change */
 
+export const WILLS = 'Wills are published, unless they are delayed or no longer allowed.';
+
 /**
  * @param {string} message
  * @param {Change} change
@@ -54,7 +56,7 @@ export async function reviewChange(question, change, success) {
       )}`,
   );
   const verdict = affected
-    ? `Connected clients that would lose access: ${count(affected)}.`
+    ? `Connected clients that would lose access: ${count(affected)}. A will that is no longer allowed is dropped, and its status topic keeps its last value.`
     : 'No connected client would lose access.';
   const report = html`<h2>${question}</h2>
     ${warnings?.map((each) => html`<p class="notice warn">${visible(each)}</p>`)}

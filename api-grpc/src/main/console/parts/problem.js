@@ -54,7 +54,9 @@ function period({ since, ended }) {
 
 /** @param {Finding} finding */
 const label = (finding) =>
-  finding.ended ? badge('quiet', 'ended') : badge(toneOf(finding), finding.severity === 'ADVICE' ? 'notice' : finding.severity);
+  finding.ended
+    ? badge('quiet', 'ended')
+    : badge(toneOf(finding), finding.severity === 'ADVICE' ? 'notice' : finding.severity);
 
 /**
  * The short form: the cause, its first evidence, and where to look.

@@ -53,7 +53,10 @@ export const nodeEvents = (events) =>
 export const isCovered = ({ id, nodes, since = '' }, events) =>
   id === 'CarillonNodeDown' &&
   events.some(
-    (each) => each.kind === 'DOWN' && nodes.includes(each.node) && Math.abs(Date.parse(each.time ?? '') - Date.parse(since)) < 60_000,
+    (each) =>
+      each.kind === 'DOWN' &&
+      nodes.includes(each.node) &&
+      Math.abs(Date.parse(each.time ?? '') - Date.parse(since)) < 60_000,
   );
 
 /**

@@ -7,7 +7,7 @@ import { html } from '../toolkit.js';
 import { ask, showSecret } from './dialog.js';
 import { count, name, visible } from './format.js';
 import { checkbox, choice, field, items } from './forms.js';
-import { committed, reviewChange } from './impact.js';
+import { committed, reviewChange, WILLS } from './impact.js';
 
 const CREDENTIALS = { 'generated secret (for devices)': 'secret', password: 'password' };
 const OVERLAPS = { 'no overlap': '', '1 hour': '3600s', '1 day': '86400s', '1 week': '604800s', '30 days': '2592000s' };
@@ -110,7 +110,7 @@ export function revokeUser(user) {
     checkbox('Also delete its retained messages', 'retained'),
     checkbox('Dry run: only show what it would close', 'dryRun'),
   ];
-  const question = html`Lock out ${user ? name(user) : 'a user'}, however it authenticates? Its API tokens, wills and delayed messages are lost permanently.`;
+  const question = html`Lock out ${user ? name(user) : 'a user'}, however it authenticates? Its API tokens, wills and delayed messages are lost permanently, so a status topic may stay “online”.`;
   return ask('Revoke', question, fields, async (get) => {
     const request = {
       name: user ?? get('name'),
@@ -132,7 +132,7 @@ export const reinstateUser = (user) =>
 
 /** @param {User} user */
 export const deleteUser = (user) =>
-  ask('Delete', html`Delete ${name(user.name)} and disconnect its clients on all nodes?`, [], async () => {
+  ask('Delete', html`Delete ${name(user.name)} and disconnect its clients on all nodes? ${WILLS}`, [], async () => {
     const result = await call('UserService/RemoveUser', { name: user.name });
     const failures = result.nodes.filter((each) => each.error).map((each) => `${each.node}: ${each.error}`);
     if (failures.length) throw new Error(failures.join('; '));

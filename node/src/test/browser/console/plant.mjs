@@ -27,6 +27,7 @@ export class Plant {
   /** What the sink's web service answers, and has got. */
   target = { status: 200, bodies: [] };
   certificateDays = 90;
+  hasBridge = true;
   #clients = [];
   #service = createServer(async (request, response) => {
     this.target.bodies.push(Buffer.concat(await request.toArray()).toString());
@@ -44,6 +45,10 @@ export class Plant {
     const subject = '-subj /CN=broker.example -addext subjectAltName=DNS:broker.example';
     const request = `req -x509 -newkey rsa:2048 -nodes -days ${this.certificateDays} ${subject}`;
     execFileSync('openssl', `${request} -keyout tls.key -out tls.pem`.split(' '), { cwd: this.folder, stdio: 'pipe' });
+    const bridge = [
+      `bridges.cloud.remotes=${this.host}:1885`, // the cluster's own third node
+      'bridges.cloud.topics=export/# out 1 "" cloud/',
+    ];
     const settings = [
       `admin.tokens=${join(this.folder, 'tokens')}`,
       `auth.passwords.file=${join(this.folder, 'users')}`,
@@ -64,8 +69,7 @@ export class Plant {
       'sinks.alarms.topics=alarms/#',
       'sinks.alarms.maxRetryDelay=1s',
       `sinks.alarms.http.url=${this.target.url}`,
-      `bridges.cloud.remotes=${this.host}:1885`, // the cluster's own third node
-      'bridges.cloud.topics=export/# out 1 "" cloud/',
+      ...(this.hasBridge ? bridge : []),
       ...moreSettings,
     ];
     const options = ['--base-dir', this.folder, '--host', this.host, ...settings.flatMap((each) => ['--set', each])];

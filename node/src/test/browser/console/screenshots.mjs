@@ -7,7 +7,7 @@ import { fill, press } from './steps.mjs';
 const FOLDER = new URL('../../../../docs/images/', import.meta.url);
 
 /** How long the charts get to fill; they have room for 300. */
-const SECONDS = Number(process.argv[2] ?? 270);
+const SECONDS = Number(process.argv[2] ?? 200);
 
 const plant = new Plant();
 let traffic;
@@ -25,6 +25,7 @@ async function draw(name, page, text, { prepare, ...options } = {}) {
 }
 
 try {
+  plant.hasBridge = false; // it would fail together with the node that is killed
   await plant.start();
   await (await plant.connect('dashboard', { webSocket: true })).subscribeAsync('plant/#');
   await (await plant.connect('historian', { node: 1, durable: true })).subscribeAsync('plant/hall-1/#', { qos: 1 });

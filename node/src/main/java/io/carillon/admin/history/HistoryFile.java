@@ -39,8 +39,10 @@ final class HistoryFile {
     /** Reads as much as is intact. */
     void load() {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-            for (NodeHistory part; (part = NodeHistory.parseDelimitedFrom(in)) != null; ) {
+            NodeHistory part = NodeHistory.parseDelimitedFrom(in);
+            while (part != null) {
                 history.add(part);
+                part = NodeHistory.parseDelimitedFrom(in);
             }
         } catch (NoSuchFileException _) {
             // The first start.
