@@ -6,16 +6,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The children of a node: the two wildcards, and the others in an open hash table. One thread
- * changes it inside the trie's writer lock while any number read it.
+ * A node's children: the two wildcards, and the others in an open-addressing hash table. One thread
+ * changes it under the trie's writer lock while any number read it.
  *
- * <p>A reader that holds a replaced table sees the children of a moment ago; the trie notices by
- * its version.
+ * <p>A reader that holds a replaced table sees slightly outdated children, which the trie detects
+ * by its version.
  */
 final class Children {
     private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(Node[].class);
 
-    /** Fills the slot of a removed child, so that searches go on; no level holds a slash. */
+    /**
+     * A tombstone for a removed child, so that probing continues. No real level contains a slash.
+     */
     private static final Node REMOVED = new Node(new byte[] {'/'}, 0);
 
     private static final @Nullable Node[] EMPTY = {null};
@@ -59,7 +61,7 @@ final class Children {
         }
     }
 
-    /** Hands over each child that is there now, wildcards included. */
+    /** Visits each current child, including wildcards. */
     void forEach(Consumer<Node> action) {
         Node any = plus;
         if (any != null) {
@@ -78,7 +80,7 @@ final class Children {
         }
     }
 
-    /** Adds a child that is not there yet. */
+    /** Adds a child, which must not be present yet. */
     void add(Node node) {
         if ((usedSlots + 1) * 4L > table.length * 3L) {
             rebuild();
@@ -92,7 +94,7 @@ final class Children {
         usedSlots++;
     }
 
-    /** Removes a child that is there. */
+    /** Removes a child, which must be present. */
     void remove(Node node) {
         int i = node.hash() & table.length - 1;
         while (table[i] != node) {
@@ -105,7 +107,7 @@ final class Children {
         }
     }
 
-    /** Moves the children to a table that they half fill at most, and drops removed ones. */
+    /** Moves the children to a table that is at most half full, dropping the tombstones. */
     private void rebuild() {
         int length = Math.max(TABLE_MIN, Integer.highestOneBit(Math.max(1, size)) * 4);
         @Nullable Node[] larger = new @Nullable Node[length];

@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shared subscription with members on several nodes: a share for each party here and for each
- * stand-in. Shares get messages in proportion to their members, and take turns within. Each node
- * does so on its own: all together are balanced.
+ * A shared subscription with members on several nodes. It has one share for each local party and
+ * each proxy. Shares get messages in proportion to their members, who take turns within a share.
+ * Each node decides independently, which balances the total.
  */
 final class ClusterSharedGroup extends SharedGroup {
     private static final VarHandle TURN;
@@ -60,7 +60,8 @@ final class ClusterSharedGroup extends SharedGroup {
             place -= now[first].weight(wanted);
             first++;
         }
-        // Who is excluded or just gone is counted all the same: the next share takes it then.
+        // The weights include excluded members and those that just left. The next share takes the
+        // message then.
         for (int i = 0; i < now.length; i++) {
             Target target = now[(first + i) % now.length].take(wanted, exclude);
             if (target != null) {
@@ -165,7 +166,7 @@ final class ClusterSharedGroup extends SharedGroup {
         return true;
     }
 
-    /** A durable member has connected or disconnected. */
+    /** Called when a durable member has connected or disconnected. */
     void onlineChanged(Subscriber subscriber) {
         PartyShare share = shareOf(deliveryLoops.partyOfLoop(subscriber.deliveryLoop()));
         if (share != null) {
@@ -182,7 +183,7 @@ final class ClusterSharedGroup extends SharedGroup {
         return share != null;
     }
 
-    /** Members elsewhere, so many from now on; returns true if their stand-in is new here. */
+    /** Sets a proxy's member counts. Returns true if the proxy is new to this group. */
     boolean put(RemoteShare share) {
         if (!share.readers().isEmpty()) {
             restrict();
@@ -199,7 +200,7 @@ final class ClusterSharedGroup extends SharedGroup {
         return null;
     }
 
-    /** Puts a share in place of the one its subscriber belongs to; returns true if it is new. */
+    /** Replaces the subscriber's share, or adds it and returns true. */
     private boolean put(Subscriber subscriber, Share share) {
         int index = indexOf(subscriber);
         Share[] before = shares;

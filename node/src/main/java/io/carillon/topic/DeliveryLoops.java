@@ -1,15 +1,16 @@
 package io.carillon.topic;
 
 /**
- * Numbers the delivery loops of a node in a cluster: event loops first, then all shards, then all
- * shards once more for when another node leads them, then other nodes. On the last two kinds nobody
- * lives but a {@link RemoteSubscribers} each. A node that is alone has the first two kinds only.
+ * Numbers a cluster node's delivery loops: first the event loops, then all shards, then all shards
+ * again for when another node leads them, then the other nodes. The last two kinds hold only one
+ * {@link RemoteSubscribers} each. A standalone node has only the first two kinds.
  *
- * <p>Subscribers that other nodes hear of together are a <em>party</em>: all transient ones are
- * one, the durable ones of each shard are another. Remote subscribers belong to none.
+ * <p>A <em>party</em> is a set of subscribers that is announced to other nodes as a whole: all
+ * transient subscribers form one, and each shard's durable subscribers another. Remote subscribers
+ * belong to none.
  *
- * @param eventLoops how many event loops there are
- * @param shards how many shards there are
+ * @param eventLoops the number of event loops
+ * @param shards the number of shards
  */
 public record DeliveryLoops(int eventLoops, int shards) {
     /** The party of the transient subscribers. */
@@ -44,19 +45,17 @@ public record DeliveryLoops(int eventLoops, int shards) {
         return eventLoops + shard;
     }
 
-    /** The delivery loop of the stand-in for a shard. */
+    /** The delivery loop of a remote shard's proxy. */
     public int remoteShardLoop(int shard) {
         return eventLoops + shards + shard;
     }
 
-    /**
-     * The delivery loop of the stand-in for another node; these have an index from 0 without bound.
-     */
+    /** The delivery loop of another node's proxy. Peers are indexed from 0, without a limit. */
     public int peerLoop(int peer) {
         return eventLoops + 2 * shards + peer;
     }
 
-    /** The shard of a delivery loop that stands for one, led here or not. */
+    /** Returns the shard of a local or remote shard's delivery loop. */
     public int shardOf(int deliveryLoop) {
         return switch (kind(deliveryLoop)) {
             case SHARD -> deliveryLoop - eventLoops;

@@ -4,15 +4,16 @@ import io.carillon.mqtt.packet.TopicFilter;
 import java.util.List;
 
 /**
- * Hears what each party of subscribers on this node wants, so that other nodes can be told; see
- * {@link DeliveryLoops}. A filter is its text: {@code a/b} and {@code $share/g/a/b} are two.
+ * Notified of the filters that each party on this node subscribes to, so that they can be announced
+ * to other nodes; see {@link DeliveryLoops}. Filters are compared by text, so {@code a/b} and
+ * {@code $share/g/a/b} differ.
  *
- * <p>Called inside the trie's writer lock, in the order of the changes, after a match can see the
- * first subscription and after no match can see the last. Must neither block, throw nor call the
+ * <p>Called under the trie's writer lock, in the order of the changes: after matches can see the
+ * first subscription, and after they can no longer see the last. Must not block, throw or call the
  * trie.
  */
 public interface FilterListener {
-    /** Hears nothing: a node without peers. */
+    /** For a standalone node. */
     FilterListener NONE =
             new FilterListener() {
                 @Override
@@ -30,7 +31,7 @@ public interface FilterListener {
                         int stalled) {}
             };
 
-    /** The first subscription of the party with this filter, which is not shared, has come. */
+    /** The party has its first subscription to this non-shared filter. */
     void first(int party, TopicFilter filter);
 
     /** The same, with its subscriber. */
@@ -41,7 +42,7 @@ public interface FilterListener {
     /** Another transient subscriber has this filter, which is not shared. */
     default void joined(TopicFilter filter) {}
 
-    /** The last subscription of the party with this filter, which is not shared, has gone. */
+    /** The party's last subscription to this non-shared filter was removed. */
     void last(int party, TopicFilter filter);
 
     /**

@@ -11,8 +11,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Tells which topics one filter matches, by the trie's own walk; of a shared subscription that
- * behind its group. Any thread.
+ * Tests topics against one filter, using the trie's own walk. For a shared subscription, it uses
+ * the part after the group's name. Thread-safe.
  */
 public final class FilterMatcher {
     private static final Subscriber ANYBODY =

@@ -3,8 +3,8 @@ package io.carillon.topic;
 import java.util.Arrays;
 
 /**
- * Remembers levels of late, so that the many nodes named {@code status} share one array. Bounded: a
- * new level takes the place of another with the same hash. For the writer.
+ * Interns recent levels, so that the many nodes named {@code status} share one array. It is
+ * bounded: a new level replaces one with the same hash. Used only by the writer.
  */
 final class LevelPool {
     private static final int SLOTS = 1 << 10;

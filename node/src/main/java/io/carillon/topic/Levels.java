@@ -3,8 +3,8 @@ package io.carillon.topic;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Splits the UTF-8 of topics and filters at slashes, in place. A level is found by a hash with a
- * secret seed: clients choose the levels, and must not be able to make them collide.
+ * Splits UTF-8 topics and filters at slashes, without copying. Levels are hashed with a secret
+ * seed, because clients choose them and must not be able to cause collisions.
  */
 final class Levels {
     private static final long SEED = ThreadLocalRandom.current().nextLong();
@@ -12,7 +12,10 @@ final class Levels {
 
     private Levels() {}
 
-    /** The level that starts at an index: its end in the upper half, its hash in the lower. */
+    /**
+     * Scans the level that starts at an index. Returns its end in the upper half and its hash in
+     * the lower.
+     */
     static long scan(byte[] path, int from) {
         long hash = SEED;
         int to = from;

@@ -4,12 +4,12 @@ import io.carillon.mqtt.packet.Topic;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The match of one topic, kept until a subscription that can alter it changes: what a connection
- * holds for each topic that it publishes to. For one thread at a time.
+ * Caches one topic's match until a subscription that could affect it changes. A connection holds
+ * one for each topic that it publishes to. Not thread-safe.
  *
- * <p>Between calls it keeps the subscribers that it last found from being collected, up to {@value
- * #TARGETS_KEPT_MAX}: so let go of it when the topic is no longer in use. A larger match is found
- * anew each time, which costs little beside delivering it.
+ * <p>It keeps up to {@value #TARGETS_KEPT_MAX} subscribers from being garbage collected, so discard
+ * it when the topic is no longer used. A larger match is computed each time, which is cheap
+ * compared with delivering it.
  */
 public final class LiveMatch {
     private static final int TARGETS_KEPT_MAX = 1_024;
@@ -26,7 +26,7 @@ public final class LiveMatch {
         this.slots = MatchVersions.slotsOf(topic.utf8());
     }
 
-    /** Whom a message that is published now is for. */
+    /** Returns the topic's current subscribers. */
     public Match now() {
         long current = trie.stamp(slots);
         Match last = kept;

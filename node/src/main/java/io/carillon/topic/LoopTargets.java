@@ -4,7 +4,7 @@ import io.carillon.mqtt.packet.Topic;
 import java.util.List;
 
 /**
- * The targets of a message that one loop owns: what is handed to that loop as one task. Immutable.
+ * A message's targets on one loop, which are passed to that loop as one task. Immutable.
  *
  * @param deliveryLoop the index of the loop
  * @param targets at least one

@@ -4,15 +4,15 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The subscribers that a message is for: the targets of each delivery loop, and the shared groups
- * of which one member each gets it. A client that is both gets it for both. Immutable, groups'
- * members aside.
+ * A message's subscribers: the targets on each delivery loop, and the shared groups, in each of
+ * which one member gets it. A client that is in both gets it twice. Immutable, except for the
+ * groups' members.
  */
 public final class Match {
     private static final LoopTargets[] NO_LOOPS = {};
     private static final SharedGroup[] NO_GROUPS = {};
 
-    /** Nobody. */
+    /** The empty match. */
     public static final Match NONE = new Match(NO_LOOPS, NO_GROUPS);
 
     private final LoopTargets[] deliveryLoops;
@@ -47,7 +47,10 @@ public final class Match {
         return groups.length > 0;
     }
 
-    /** One entry per delivery loop with targets, in no order; never to be written to. */
+    /**
+     * Returns one entry per delivery loop with targets, in no particular order. Do not modify the
+     * array.
+     */
     public LoopTargets[] deliveryLoops() {
         return deliveryLoops;
     }
@@ -58,7 +61,7 @@ public final class Match {
         return index < 0 ? Targets.NONE : deliveryLoops[index].targets();
     }
 
-    /** The shared groups; never to be written to. */
+    /** Returns the shared groups. Do not modify the array. */
     public SharedGroup[] groups() {
         return groups;
     }
@@ -88,7 +91,7 @@ public final class Match {
         return false;
     }
 
-    /** This, with the target in place of the one its subscriber had. */
+    /** Returns a copy with the target, which replaces its subscriber's earlier one. */
     Match with(Target target) {
         int deliveryLoop = target.subscriber().deliveryLoop();
         int index = indexOf(deliveryLoop);
@@ -99,7 +102,7 @@ public final class Match {
                 : withLoop(index, deliveryLoops[index].targets().with(target));
     }
 
-    /** This without the target of a subscriber. */
+    /** Returns a copy without the subscriber's target. */
     Match without(Subscriber subscriber) {
         int index = indexOf(subscriber.deliveryLoop());
         if (index < 0) {
@@ -129,7 +132,7 @@ public final class Match {
         return null;
     }
 
-    /** The one target, or null if there are more, or none, or groups. */
+    /** Returns the only target, or null unless there is exactly one and no group. */
     @Nullable Target sole() {
         boolean sole =
                 groups.length == 0
@@ -138,7 +141,7 @@ public final class Match {
         return sole ? deliveryLoops[0].targets().any() : null;
     }
 
-    /** This and that, with one merged target for a subscriber that is in both. */
+    /** Returns the union, merging the targets of a subscriber that is in both. */
     Match union(Match other) {
         Match union = this;
         for (LoopTargets deliveryLoop : other.deliveryLoops) {

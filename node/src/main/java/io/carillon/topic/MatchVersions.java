@@ -3,10 +3,10 @@ package io.carillon.topic;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Tells by a few counters whether a change of subscriptions can alter the match of a topic. A
- * filter counts under the hash of its first levels up to a wildcard, three at most; a topic sums
- * the counters of its first none, one, two and three levels. All counters only grow, so an equal
- * sum means that nothing has changed. A collision costs a walk and nothing else.
+ * Detects with a few counters whether a subscription change can affect a topic's match. A filter
+ * increments the counter for the hash of its first levels before a wildcard, at most three. A topic
+ * sums the counters for its first zero, one, two and three levels. Counters only increase, so an
+ * equal sum means that nothing has changed. A hash collision costs only an extra walk.
  */
 final class MatchVersions {
     private static final int LEVELS_MAX = 3;
@@ -17,7 +17,7 @@ final class MatchVersions {
 
     private final AtomicLongArray counters = new AtomicLongArray(SLOTS);
 
-    /** The slots whose counters matter for a topic; the unused are the root's. */
+    /** Returns the slots of a topic's counters. Unused entries point to the root's. */
     static int[] slotsOf(byte[] topic) {
         int[] slots = new int[LEVELS_MAX + 1];
         int slot = ROOT_SLOT;
@@ -30,7 +30,10 @@ final class MatchVersions {
         return slots;
     }
 
-    /** Says that subscriptions with this pattern have changed, once a match can see it. */
+    /**
+     * Records that subscriptions with this pattern have changed. Call it once matches can see the
+     * change.
+     */
     void changed(byte[] pattern) {
         int slot = ROOT_SLOT;
         for (int depth = 1, from = 0; depth <= LEVELS_MAX && from <= pattern.length; depth++) {

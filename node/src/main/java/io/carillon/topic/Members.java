@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Members of a shared subscription that take its messages by turns: all of them on a node that is
- * alone, those of one party on a node of a cluster.
+ * Members of a shared subscription that receive its messages in turn: all members on a standalone
+ * node, or those of one party on a cluster node.
  */
 final class Members extends SharedGroup {
     private static final VarHandle TURN;
@@ -70,7 +70,9 @@ final class Members extends SharedGroup {
         return next(members, 0, null, Availability.READY) >= 0;
     }
 
-    /** {@inheritDoc} It is nobody's turn: who is asked for was chosen before. */
+    /**
+     * {@inheritDoc} It does not advance the turn, because the member's location was chosen earlier.
+     */
     @Override
     @Nullable Target pickAt(int deliveryLoop, Topic topic) {
         Target found = null;
@@ -105,14 +107,14 @@ final class Members extends SharedGroup {
             if (next < 0) {
                 return null;
             }
-            // Only the loop that moves the turn may have the member: that keeps the shares equal.
+            // Only the thread that advances the turn gets the member, which keeps the shares equal.
             if (TURN.compareAndSet(this, start, next)) {
                 return now.chunks()[chunkOf(next)][indexOf(next) - 1];
             }
         }
     }
 
-    /** The place behind the next fitting member, or -1; comes round to the first once. */
+    /** Returns the position after the next suitable member, or -1. Wraps around once. */
     private static long next(
             Targets members, long start, @Nullable Subscriber exclude, Availability wanted) {
         Target[][] chunks = members.chunks();

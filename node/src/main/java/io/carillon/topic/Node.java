@@ -5,10 +5,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One level of the trie. Most nodes have one child or one subscription, and there may be a million
- * of them: so each of the two fields holds the thing itself while it is alone.
+ * One level of the trie. There may be a million nodes, and most have one child or one subscription.
+ * So each of the two fields holds a single element directly, without a collection.
  *
- * <p>Changed inside the trie's writer lock, read by any thread.
+ * <p>Changed under the trie's writer lock, and read by any thread.
  */
 final class Node {
     private final byte[] level;
@@ -33,7 +33,7 @@ final class Node {
         return this.hash == hash && Arrays.equals(level, 0, level.length, path, from, to);
     }
 
-    /** Whom the subscriptions that end here reach, or null. */
+    /** Returns the subscribers whose filters end here, or null. */
     @Nullable Match match() {
         Object now = content;
         return now instanceof Target sole ? Match.of(sole) : (Match) now;
@@ -63,7 +63,7 @@ final class Node {
         return now instanceof Match several ? several.find(subscriber) : null;
     }
 
-    /** Puts the target in place of the one its subscriber has here, if any. */
+    /** Adds the target, replacing its subscriber's earlier one. */
     void put(Target target) {
         Match match = match();
         content = match == null ? target : reduced(match.with(target));
@@ -127,7 +127,7 @@ final class Node {
         return Levels.isChar(path, from, to, '#') ? rest() : literal(hash, path, from, to);
     }
 
-    /** Hands over each child, wildcards included. */
+    /** Visits each child, including wildcards. */
     void forEachChild(Consumer<Node> action) {
         Object now = children;
         if (now instanceof Node sole) {
@@ -137,7 +137,7 @@ final class Node {
         }
     }
 
-    /** Adds a child that is not there yet. */
+    /** Adds a child, which must not be present yet. */
     void add(Node child) {
         if (children == null && !child.isLevel('+') && !child.isLevel('#')) {
             children = child;
@@ -154,7 +154,7 @@ final class Node {
         children = several;
     }
 
-    /** Removes a child that is there. */
+    /** Removes a child, which must be present. */
     void remove(Node child) {
         if (!(children instanceof Children several)) {
             children = null;

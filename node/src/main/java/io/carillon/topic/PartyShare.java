@@ -42,9 +42,9 @@ final class PartyShare implements Share {
         fullCount = full.size();
     }
 
-    /** A member has come, gone, connected or disconnected. */
+    /** Adjusts the count when a member joins, leaves, connects or disconnects. */
     void countConnected(int change) {
-        int before = connected; // the writer alone writes
+        int before = connected; // only the writer changes it
         connected = before + change;
     }
 

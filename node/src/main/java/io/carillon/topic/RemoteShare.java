@@ -3,7 +3,7 @@ package io.carillon.topic;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The members elsewhere that one stand-in stands for. Immutable. */
+/** The remote members that one proxy represents. Immutable. */
 record RemoteShare(Target target, int connected, int total, int stalled, List<Readership> readers)
         implements Share {
     @Override

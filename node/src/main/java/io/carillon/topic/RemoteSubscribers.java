@@ -7,8 +7,8 @@ import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import io.carillon.mqtt.packet.TopicFilter;
 
 /**
- * Subscribers elsewhere, seen from the trie as one: what is for it goes to another node, which
- * matches again. It takes everything as it was published. Immutable.
+ * A proxy in the trie for subscribers on another node. Its messages are sent to that node, which
+ * matches them again. It accepts every message as it was published. Immutable.
  */
 public abstract class RemoteSubscribers implements Subscriber {
     private static final SubscriptionOptions EVERYTHING =
@@ -19,23 +19,24 @@ public abstract class RemoteSubscribers implements Subscriber {
     private final Target target;
 
     /**
-     * A stand-in.
-     *
-     * @param name tells people whom it stands for
+     * @param name describes whom it represents
      */
-    @SuppressWarnings("this-escape") // the target keeps it, and asks it nothing yet
+    @SuppressWarnings("this-escape") // the target only stores the reference
     protected RemoteSubscribers(int deliveryLoop, String name) {
         this.deliveryLoop = deliveryLoop;
         this.name = name;
         this.target = new Target(this);
     }
 
-    /** One and the same for all filters: a route costs no more than its place in the trie. */
+    /**
+     * Returns the target for all its non-shared filters, so that a route costs only its place in
+     * the trie.
+     */
     final Target target() {
         return target;
     }
 
-    /** The one for a shared subscription: whoever gets it can tell which. */
+    /** Creates its target for a shared subscription, which identifies that subscription. */
     final Target target(TopicFilter sharedFilter) {
         return new Target(this, new Subscription(sharedFilter, EVERYTHING, 0));
     }
@@ -45,13 +46,13 @@ public abstract class RemoteSubscribers implements Subscriber {
         return deliveryLoop;
     }
 
-    /** The name: a stand-in is no client. */
+    /** Returns its name, since a proxy is not a client. */
     @Override
     public final String clientId() {
         return name;
     }
 
-    /** True; in shared groups it counts for as many members as are connected there. */
+    /** Always true. In shared groups, it counts for as many members as are connected remotely. */
     @Override
     public final boolean online() {
         return true;

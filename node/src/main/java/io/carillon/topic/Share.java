@@ -2,7 +2,7 @@ package io.carillon.topic;
 
 import org.jspecify.annotations.Nullable;
 
-/** A part of a shared subscription's members that is reached in one way, and how many they are. */
+/** The members of a shared subscription that are reached by the same route, and their number. */
 sealed interface Share permits PartyShare, RemoteShare {
 
     /** How many members it counts for. */

@@ -7,10 +7,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of one shared subscription: each message goes to one of them. A match holds the group
- * and not its members, so that joining and leaving spoils no cached match.
+ * The members of one shared subscription. Each message goes to one of them. A match holds the group
+ * rather than its members, so that joining and leaving invalidate no cached match.
  *
- * <p>Members change inside the trie's writer lock; any thread may pick.
+ * <p>Members change under the trie's writer lock, and any thread may pick one.
  */
 public abstract sealed class SharedGroup permits Members, ClusterSharedGroup {
     private static final int TURNS = 127;
@@ -102,10 +102,10 @@ public abstract sealed class SharedGroup permits Members, ClusterSharedGroup {
         return found[0];
     }
 
-    /** A member at that delivery loop, or of its party; one that is connected, or else any. */
+    /** Returns a member on that delivery loop or in its party, preferring a connected one. */
     abstract @Nullable Target pickAt(int deliveryLoop, Topic topic);
 
-    /** Hands over each member, and each stand-in. */
+    /** Visits each member and each proxy. */
     public abstract void forEach(Consumer<Target> action);
 
     /** Adds a member; returns the target it had before, or null. For the writer. */

@@ -4,9 +4,8 @@ import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.TopicFilter;
 
 /**
- * A receiver of messages: a session, seen from the trie. The trie tells subscribers apart by
- * identity, never by client id, since the old and the new holder of an id may overlap during a
- * takeover.
+ * A receiver of messages: a session, as the trie sees it. The trie compares subscribers by
+ * identity, never by client ID, because an ID's old and new holders can overlap during a takeover.
  */
 @AnyThread
 public interface Subscriber {

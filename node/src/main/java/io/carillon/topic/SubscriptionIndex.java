@@ -11,8 +11,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells people which subscriptions a node has; those of other nodes are not among them. Takes no
- * lock: what changes meanwhile may be told or not.
+ * Lists a node's own subscriptions for operators, without those of other nodes. It takes no lock,
+ * so concurrent changes may or may not be included.
  */
 @AnyThread
 public final class SubscriptionIndex {
@@ -22,7 +22,10 @@ public final class SubscriptionIndex {
         this.tree = tree;
     }
 
-    /** Hands over all subscriptions, in no order. Takes as long as there are filters. */
+    /**
+     * Visits all subscriptions, in no particular order. Its time is linear in the number of
+     * filters.
+     */
     public void forEach(BiConsumer<Subscriber, Subscription> each) {
         Deque<Node> pending = new ArrayDeque<>();
         pending.push(tree.root());
@@ -33,7 +36,7 @@ public final class SubscriptionIndex {
         }
     }
 
-    /** Hands over the subscriptions with this very filter. */
+    /** Visits the subscriptions with exactly this filter. */
     public void forEach(TopicFilter filter, BiConsumer<Subscriber, Subscription> each) {
         Node node = tree.find(filter.pattern().getBytes(StandardCharsets.UTF_8));
         if (node != null) {
@@ -47,7 +50,7 @@ public final class SubscriptionIndex {
         }
     }
 
-    /** Hands over the subscriptions that a message to the topic matches; of groups all members. */
+    /** Visits the subscriptions that match the topic, including all members of shared groups. */
     public void forEach(Topic topic, BiConsumer<Subscriber, Subscription> each) {
         for (Walk.Found found = Walk.find(tree.root(), topic.utf8());
                 found != null;

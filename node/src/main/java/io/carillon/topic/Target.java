@@ -9,25 +9,28 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One subscriber of a message and how it wants it: made once per subscription, and once more per
- * match where several subscriptions of one subscriber overlap. Immutable.
+ * One subscriber of a message, and its delivery options. Created once per subscription, and again
+ * per match if several of a subscriber's subscriptions overlap. Immutable.
  */
 public final class Target {
     private static final int[] NO_IDENTIFIERS = {};
 
     private final Subscriber subscriber;
 
-    /** The subscription this stands for; null if it stands for several, or a stand-in's. */
+    /** Its subscription; null for a merged target or a proxy. */
     private final @Nullable Subscription subscription;
 
     private final QoS qos;
     private final boolean retainAsPublished;
     private final int[] identifiers;
 
-    /** What serves the subscriber's own messages: this, a lesser target, or null for none. */
+    /**
+     * The target for the subscriber's own messages: this, one with fewer subscriptions, or null for
+     * none.
+     */
     private final @Nullable Target own;
 
-    /** Made at first use, by whichever thread: its fields are final. */
+    /** Created lazily by any thread, which is safe because its fields are final. */
     private @Nullable Targets alone;
 
     /** The target of one subscription. */
@@ -41,7 +44,7 @@ public final class Target {
         this.own = subscription.options().noLocal() ? null : this;
     }
 
-    /** The target of a stand-in, whatever the filter: it takes all as it was published. */
+    /** Creates a proxy's target for any filter, which accepts every message as it was published. */
     Target(RemoteSubscribers remote) {
         this.subscriber = remote;
         this.subscription = null;
@@ -51,7 +54,10 @@ public final class Target {
         this.own = this;
     }
 
-    /** The target of two that overlap [MQTT-3.3.4-2] [MQTT-3.3.4-4] [MQTT3-3.3.5-1]. */
+    /**
+     * Merges the targets of two overlapping subscriptions [MQTT-3.3.4-2] [MQTT-3.3.4-4]
+     * [MQTT3-3.3.5-1].
+     */
     private Target(Target a, Target b) {
         this.subscriber = a.subscriber;
         this.subscription = null;
@@ -75,11 +81,11 @@ public final class Target {
         return merged;
     }
 
-    /** The one target of two matching subscriptions of the same subscriber. */
+    /** Merges two matching subscriptions of the same subscriber. */
     static Target merge(Target a, Target b) {
         return a.subscriber instanceof RemoteSubscribers
                 ? a
-                : new Target(a, b); // it has one for all
+                : new Target(a, b); // a proxy has one target for all filters
     }
 
     private static @Nullable Target mergeNullable(@Nullable Target a, @Nullable Target b) {
@@ -102,7 +108,7 @@ public final class Target {
         return subscriber;
     }
 
-    /** Just this one, as a member of a shared group gets its messages. */
+    /** Returns a set with only this target, as used for a shared group's member. */
     public Targets alone() {
         Targets made = alone;
         if (made == null) {
@@ -112,7 +118,10 @@ public final class Target {
         return made;
     }
 
-    /** The most that the matching subscriptions grant; the message's own QoS may be lower. */
+    /**
+     * Returns the highest QoS that the matching subscriptions grant. The message's own may be
+     * lower.
+     */
     public QoS qos() {
         return qos;
     }
@@ -122,7 +131,9 @@ public final class Target {
         return retainAsPublished;
     }
 
-    /** The identifiers of all matching subscriptions that have one; never to be written to. */
+    /**
+     * Returns the identifiers of the matching subscriptions that have one. Do not modify the array.
+     */
     public int[] identifiers() {
         return identifiers;
     }
@@ -135,10 +146,10 @@ public final class Target {
     }
 
     /**
-     * The target for a message that this client published: this one, unless it is the subscriber
-     * itself and has asked not to get its own messages [MQTT-3.8.3-3].
+     * Returns the target for a message from that publisher. It is this one, unless the publisher is
+     * the subscriber itself and has set No Local [MQTT-3.8.3-3].
      *
-     * @param clientId the publisher's client id, or null where no client published
+     * @param clientId the publisher's client ID, or null for a message from the broker
      * @return null if the message is not for this subscriber
      */
     public @Nullable Target forPublisher(@Nullable String clientId) {
@@ -148,18 +159,18 @@ public final class Target {
         return subscriber.clientId().equals(clientId) ? own : this;
     }
 
-    /** True if this very subscriber is the one to reach. */
+    /** Returns true if this is that subscriber's target. */
     @SuppressWarnings("ReferenceEquality") // two subscribers may share a client id for a moment
     boolean isFor(@Nullable Subscriber candidate) {
         return subscriber == candidate;
     }
 
-    /** The subscription this stands for; null if it stands for several. */
+    /** Returns its subscription, or null for a merged target or a proxy. */
     @Nullable Subscription subscription() {
         return subscription;
     }
 
-    /** True if the other stands for an equal subscription, or is a stand-in's as well. */
+    /** Returns true if the other has an equal subscription, or is the same proxy target. */
     boolean isLike(Target other) {
         return subscription == null ? this == other : subscription.equals(other.subscription);
     }

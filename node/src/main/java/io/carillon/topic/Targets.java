@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * simulated run repeats.
  */
 public final class Targets {
-    /** Nobody. */
+    /** The empty set. */
     public static final Targets NONE = new Targets(new Target[0]);
 
     private static final int LEAF_MAX = 64;
@@ -60,7 +60,7 @@ public final class Targets {
         throw new IllegalStateException("no targets");
     }
 
-    /** All targets in arrays of any length, zero included; never to be written to. */
+    /** Returns all targets in arrays of any length, including zero. Do not modify them. */
     public Target[][] chunks() {
         Target[][] known = chunks;
         if (known == null) {
@@ -86,7 +86,6 @@ public final class Targets {
         return chunks()[0];
     }
 
-    /** Hands over each target. */
     public void forEach(Consumer<Target> action) {
         for (Target[] chunk : chunks()) {
             for (Target target : chunk) {
@@ -105,12 +104,12 @@ public final class Targets {
         return index < 0 ? null : node.leaf()[index];
     }
 
-    /** These, with the target in place of the one its subscriber had. */
+    /** Returns a copy with the target, which replaces its subscriber's earlier one. */
     Targets with(Target target) {
         return put(target, false, 0);
     }
 
-    /** These without the target of a subscriber. */
+    /** Returns a copy without the subscriber's target. */
     Targets without(Subscriber subscriber) {
         return remove(subscriber, 0);
     }
@@ -126,7 +125,7 @@ public final class Targets {
         return rest;
     }
 
-    /** These and those, with one merged target for a subscriber that is in both. */
+    /** Returns the union, merging the targets of a subscriber that is in both. */
     Targets union(Targets other) {
         Targets all = size >= other.size ? this : other;
         for (Target[] chunk : (size >= other.size ? other : this).chunks()) {

@@ -7,14 +7,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Topic filters as the sets of topics that they match: what permissions are about. Filters are
- * valid ones, without {@code $share/GROUP/}. Source: MQTT 5.0, 4.7.
+ * Treats topic filters as the sets of topics that they match, as permissions require. Filters must
+ * be valid, and without {@code $share/GROUP/}. Source: MQTT 5.0, 4.7.
  */
 @AnyThread
 public final class TopicSets {
     /**
-     * A level like no other: neither topics nor filters hold U+0000 [MQTT-4.7.3-2]. Only a wildcard
-     * matches it, so it stands for whatever a wildcard may match.
+     * A level that no topic or filter can contain, since U+0000 is forbidden [MQTT-4.7.3-2]. Only a
+     * wildcard matches it, so it represents any level.
      */
     private static final String ANY_LEVEL = "\0";
 
@@ -63,7 +63,7 @@ public final class TopicSets {
                 return false;
             }
             if (iEnd == one.length() || jEnd == other.length()) {
-                boolean empty = iEnd == 0 || jEnd == 0; // which no topic is
+                boolean empty = iEnd == 0 || jEnd == 0; // no topic is empty
                 return !empty
                         && (iEnd == one.length() || isRest(one, iEnd))
                         && (jEnd == other.length() || isRest(other, jEnd));
@@ -74,15 +74,15 @@ public final class TopicSets {
     }
 
     /**
-     * Whether a permission that is a union of filters holds for all topics of another filter.
+     * Returns true if a permission, which is a union of filters, covers all topics of another
+     * filter.
      *
-     * <p>It is asked about topics that stand for all others: each {@code +} is replaced by a level
-     * that only wildcards match, and {@code #} by none, one, two and more of them. Where such a
-     * topic is allowed, a wildcard of the permission stands in each of these places, so any other
-     * level is allowed, too; and beyond the longest filter of the permission more levels make no
-     * difference.
+     * <p>It tests representative topics: each {@code +} is replaced by a level that only wildcards
+     * match, and {@code #} by zero, one, two and more such levels. If such a topic is allowed, the
+     * permission has a wildcard in each of these positions, so any other level is allowed too.
+     * Levels beyond the permission's longest filter make no difference.
      *
-     * @param levelsMax of the filters that the permission consists of
+     * @param levelsMax the most levels of any filter in the permission
      */
     public static boolean all(String filter, int levelsMax, Predicate<String> allowed) {
         String topic = filter.replace("+", ANY_LEVEL);
@@ -135,7 +135,9 @@ public final class TopicSets {
         return levels;
     }
 
-    /** Whether a value can stand for one whole level, or a part of it, and for nothing else. */
+    /**
+     * Returns true if a value can be inserted into a filter without adding a level or a wildcard.
+     */
     public static boolean isPlain(String value) {
         for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);
@@ -164,7 +166,9 @@ public final class TopicSets {
         return to == from + 1 && filter.charAt(from) == wildcard;
     }
 
-    /** True if all that is left of the filter is {@code /#}, which matches no level as well. */
+    /**
+     * Returns true if the rest of the filter is {@code /#}, which also matches zero further levels.
+     */
     private static boolean isRest(String filter, int from) {
         return filter.length() == from + 2 && filter.endsWith("/#");
     }

@@ -14,10 +14,10 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All subscriptions of a node, by filter. Any number of threads match while any number subscribe:
- * matching takes no lock (but see {@link #match}), changes take turns under one.
+ * All subscriptions of a node, by filter. Any number of threads can match and subscribe
+ * concurrently. Matching takes no lock (but see {@link #match}), and changes are serialized by one.
  *
- * <p>A change is seen by every match that starts after the change returned.
+ * <p>A change is visible to every match that starts after the change has returned.
  */
 @AnyThread
 public final class TopicTrie {
@@ -32,12 +32,12 @@ public final class TopicTrie {
     private final boolean hasPeers;
     private final @Nullable UnconfirmedChanges unconfirmed;
 
-    /** The trie of a node that is alone. */
+    /** Creates the trie of a standalone node. */
     public TopicTrie() {
         this(new Writer(null, FilterListener.NONE), false);
     }
 
-    /** The trie of a node with peers, which are told what the listener hears. */
+    /** Creates the trie of a cluster node, whose listener announces its filters to other nodes. */
     public TopicTrie(DeliveryLoops deliveryLoops, FilterListener listener) {
         this(new Writer(deliveryLoops, listener), true);
     }
@@ -52,10 +52,9 @@ public final class TopicTrie {
     }
 
     /**
-     * Whom a message to this topic is for [MQTT-3.3.2-3] [MQTT3-3.3.2-3], as at one moment between
-     * start and end of the call: a client that moves from one filter to another is never missed in
-     * between. Where changes keep disturbing the walk, the call waits for the writers' lock once
-     * instead.
+     * Returns the subscribers of a topic [MQTT-3.3.2-3] [MQTT3-3.3.2-3] as of a single moment
+     * during the call, so a client that moves from one filter to another is never missed. If
+     * changes keep interfering with the walk, it takes the writer lock once instead.
      */
     public Match match(Topic topic) {
         Match match = match(topic, true);
@@ -161,36 +160,36 @@ public final class TopicTrie {
         }
     }
 
-    /** The subscriptions themselves, for people. */
+    /** Returns a view of the subscriptions for operators. */
     public SubscriptionIndex directory() {
         return new SubscriptionIndex(tree);
     }
 
-    /** False if there is no shared subscription at all, here or elsewhere. */
+    /** Returns false if there is no shared subscription on any node. */
     public boolean hasGroups() {
         return writer.groups() > 0;
     }
 
-    /** The match of a topic that stays up to date; for one thread at a time. */
+    /** Returns a topic's match that stays up to date. It is not thread-safe. */
     public LiveMatch live(Topic topic) {
         return new LiveMatch(this, topic);
     }
 
-    /** Grows with every change that can alter the match of some topic. */
+    /** Increases with every change that can affect any topic's match. */
     public long version() {
         return version.get();
     }
 
-    /** Grows with every change that can alter the match of the topic that has these slots. */
+    /** Increases with every change that can affect the match of the topic with these slots. */
     long stamp(int[] slots) {
         return stamps.sum(slots);
     }
 
     /**
-     * Adds a subscription, in place of the one with the same filter that the subscriber has
-     * [MQTT-3.8.4-3] [MQTT3-3.8.4-3].
+     * Adds a subscription, replacing the subscriber's one with the same filter [MQTT-3.8.4-3]
+     * [MQTT3-3.8.4-3].
      *
-     * @return the subscription that was replaced, or null if it is new
+     * @return the replaced subscription, or null if it is new
      */
     public @Nullable Subscription subscribe(Subscriber subscriber, Subscription subscription) {
         TopicFilter filter = subscription.filter();
@@ -216,7 +215,7 @@ public final class TopicTrie {
     }
 
     /**
-     * Removes the subscription of a subscriber with this very filter [MQTT-3.10.4-1]
+     * Removes the subscriber's subscription with exactly this filter [MQTT-3.10.4-1]
      * [MQTT3-3.10.4-1].
      *
      * @return false if there is none
@@ -229,9 +228,9 @@ public final class TopicTrie {
     }
 
     /**
-     * Somebody elsewhere wants what this filter matches; of a shared subscription, one member.
+     * Adds a route to remote subscribers. For a shared subscription, it counts as one member.
      *
-     * @return false if the stand-in has this filter already
+     * @return false if the proxy already has this filter
      */
     public boolean route(RemoteSubscribers remote, TopicFilter filter) {
         if (filter.isShared()) {
@@ -244,11 +243,11 @@ public final class TopicTrie {
     }
 
     /**
-     * A shared subscription has members elsewhere, so many from now on.
+     * Sets a shared subscription's remote member counts.
      *
-     * @param connected members with a client that is connected
-     * @param total members at all, at least 1
-     * @return false if it had members of this stand-in already
+     * @param connected the connected members
+     * @param total all members, at least 1
+     * @return false if the group already had this proxy
      */
     public boolean route(
             RemoteSubscribers remote, TopicFilter sharedFilter, int connected, int total) {
@@ -283,9 +282,9 @@ public final class TopicTrie {
     }
 
     /**
-     * Nobody elsewhere wants this filter any more.
+     * Removes a route to remote subscribers.
      *
-     * @return false if nobody did
+     * @return false if there was none
      */
     public boolean unroute(RemoteSubscribers remote, TopicFilter filter) {
         byte[] pattern = patternOf(filter);
@@ -295,8 +294,8 @@ public final class TopicTrie {
     }
 
     /**
-     * A durable subscriber's client has connected or disconnected: to be called by its loop each
-     * time that {@link Subscriber#online} has changed, with all that it is subscribed to.
+     * Reports that a durable subscriber's client has connected or disconnected. Its loop must call
+     * this, with all its subscriptions, whenever {@link Subscriber#online} changes.
      */
     public void onlineChanged(Subscriber subscriber, Collection<Subscription> subscriptions) {
         if (!hasPeers) {
@@ -315,8 +314,8 @@ public final class TopicTrie {
     }
 
     /**
-     * Another member for a message of a shared subscription that its member could not take. Whether
-     * it may go to another at all is for the caller to know: a QoS 2 message on its way may not.
+     * Picks another member for a shared subscription's message that its member could not take. The
+     * caller decides whether redelivery is allowed; for a QoS 2 message in flight, it is not.
      *
      * @return null if there is no other member
      */
@@ -326,11 +325,11 @@ public final class TopicTrie {
     }
 
     /**
-     * A member of this node for a message that another node has sent here for this shared
-     * subscription. One that is connected, or else any.
+     * Picks a local member for a shared subscription's message from another node, preferring a
+     * connected one.
      *
-     * @param party which members it was sent for; see {@link DeliveryLoops}
-     * @return null if there is none (any more)
+     * @param party the members that it was sent for; see {@link DeliveryLoops}
+     * @return null if there is none
      */
     public @Nullable Target pickHere(TopicFilter sharedFilter, int party, Topic topic) {
         return group(sharedFilter) instanceof ClusterSharedGroup group
@@ -339,10 +338,10 @@ public final class TopicTrie {
     }
 
     /**
-     * A member at that delivery loop, for a message of this shared subscription that is for nobody
-     * else. One that is connected, or else any.
+     * Picks a member on that delivery loop, preferring a connected one, for a shared subscription's
+     * message that must not go elsewhere.
      *
-     * @return null if there is none (any more)
+     * @return null if there is none
      */
     public @Nullable Target pickAt(TopicFilter sharedFilter, int deliveryLoop, Topic topic) {
         SharedGroup group = group(sharedFilter);
@@ -456,7 +455,7 @@ public final class TopicTrie {
         }
     }
 
-    /** The number of filters that somebody elsewhere wants, counted once for each stand-in. */
+    /** Returns the number of routes to remote subscribers, counting a filter once per proxy. */
     public long routeCount() {
         synchronized (writing) {
             return writer.routes() + writer.summarizedRoutes();

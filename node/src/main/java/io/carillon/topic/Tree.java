@@ -5,8 +5,8 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes and how they come and go with the filters. Changed inside the trie's writer lock. Paths
- * are walked in loops, never by recursion: a filter may have 65,536 levels.
+ * The trie's nodes, which are created and pruned with the filters. Changed under the writer lock.
+ * Paths are walked iteratively, because a filter may have 65,536 levels.
  */
 final class Tree {
     private final Node root = new Node(new byte[0], 0);
@@ -27,7 +27,7 @@ final class Tree {
         return node;
     }
 
-    /** The node where a pattern ends, made if need be. */
+    /** Returns the node at which a pattern ends, creating it if necessary. */
     Node grow(byte[] pattern) {
         Node node = root;
         for (int from = 0; from <= pattern.length; ) {
@@ -45,7 +45,7 @@ final class Tree {
         return node;
     }
 
-    /** Takes away what is empty on the way to a pattern that is there, from its end upwards. */
+    /** Removes the empty nodes on an existing pattern's path, from its end upwards. */
     void prune(byte[] pattern) {
         Deque<Node> path = new ArrayDeque<>();
         path.push(root);

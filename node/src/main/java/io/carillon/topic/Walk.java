@@ -3,19 +3,19 @@ package io.carillon.topic;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds in the trie what matches a topic. Without recursion: a topic may have 65,536 levels, and
- * whoever subscribes decides how deep the trie is.
+ * Finds the filters in the trie that match a topic. It does not recurse, because a topic may have
+ * 65,536 levels and subscribers control the trie's depth.
  */
 final class Walk {
-    /** A branch to come back to: a node and where in the topic its children start. */
+    /** A branch to return to: a node, and the topic position of its children's level. */
     private record Pending(Node node, int from, @Nullable Pending next) {}
 
-    /** The contribution of one filter to the match of a topic, and that of the others. */
+    /** A linked list of the matches of individual filters. */
     record Found(Match match, @Nullable Found next) {}
 
     private Walk() {}
 
-    /** The one match of all that was found. */
+    /** Merges the list into one match. */
     static Match union(@Nullable Found found) {
         if (found == null) {
             return Match.NONE;
@@ -40,7 +40,7 @@ final class Walk {
             boolean wild = from > 0 || topic[0] != '$';
             Node rest = wild ? node.rest() : null;
             if (rest != null) {
-                // '#' stands for the parent level too: no level need remain.
+                // '#' also matches its parent level, so no level has to remain.
                 found = plus(found, rest);
             }
             if (from > topic.length) {

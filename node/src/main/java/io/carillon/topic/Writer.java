@@ -9,8 +9,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes the trie, counts what is in it, and tells the listener. Inside the trie's writer lock;
- * readers go by tree, version and stamps.
+ * Changes the trie, counts its contents, and notifies the listener. Used under the trie's writer
+ * lock. Readers use only the tree, the version and the stamps.
  */
 final class Writer {
     final Tree tree = new Tree();
@@ -20,7 +20,7 @@ final class Writer {
     volatile List<TemplateRoute> templates = List.of();
     volatile BooleanSupplier announcesScopes = () -> false;
 
-    /** Null on a node that is alone: nobody listens, and nobody stands in. */
+    /** Null on a standalone node, which has no listener and no proxies. */
     private final @Nullable DeliveryLoops deliveryLoops;
 
     private final FilterListener listener;
@@ -98,7 +98,7 @@ final class Writer {
         }
     }
 
-    /** Has so many members elsewhere from now on; false if the group had some of the stand-in. */
+    /** Sets a proxy's member counts. Returns false if the group already had that proxy. */
     boolean add(RemoteShare share, TopicFilter filter, String name, byte[] pattern) {
         boolean isNew =
                 groupAt(tree.grow(pattern), name, filter, pattern)
@@ -110,7 +110,7 @@ final class Writer {
         return isNew;
     }
 
-    /** Removes what a subscriber has at this filter; false if that is nothing. */
+    /** Removes a subscriber's subscription to this filter. Returns false if there is none. */
     boolean remove(Subscriber subscriber, TopicFilter filter, byte[] pattern) {
         Node node = tree.find(pattern);
         boolean removed =
@@ -309,7 +309,7 @@ final class Writer {
         }
     }
 
-    /** Makes what is cached of matches stale, once walks can see the change. */
+    /** Invalidates cached matches. Call it once walks can see the change. */
     private void changed(byte[] pattern) {
         version.getAndIncrement();
         stamps.changed(pattern);

@@ -1,72 +1,71 @@
 /**
- * Who gets a message: the topic trie with all subscriptions of a node, and the {@link
- * io.carillon.topic.Match} of a topic. Knows packets' values and nothing else; has no thread.
+ * Decides who gets a message: the topic trie with all subscriptions of a node, and a topic's {@link
+ * io.carillon.topic.Match}. It depends only on packet values, and has no thread.
  *
  * <h2>How it works</h2>
  *
  * <ul>
- *   <li>A {@link io.carillon.topic.Target} is made once per subscription, and a node with several
- *       holds the finished match: where one filter matches, a publish costs a walk and no copy,
- *       whatever the number of subscribers. Only where several filters match are they merged.
- *   <li>Matches are persistent: a change copies one chunk of one delivery loop. So a match handed
- *       to another loop stays as it was, and a subscribe to a filter with a million subscribers
- *       copies some kilobytes.
- *   <li>A walk reads the version before and after itself and is repeated if it differs: otherwise a
- *       client that subscribes to {@code a/b} and then leaves {@code a/+} could be missed by a walk
- *       that saw the one before and the other after.
- *   <li>{@link io.carillon.topic.LiveMatch} is what a connection keeps per topic. It looks at four
- *       counters, those of the first levels of its topic, so that clients that subscribe below
- *       other levels do not make it walk. It keeps no match of many targets: ten thousand
- *       publishers with a private merge of a hundred thousand targets each would not fit in memory.
- *   <li>On a node with peers a {@link io.carillon.topic.RemoteSubscribers} stands for subscribers
- *       elsewhere, at a delivery loop of its own ({@link io.carillon.topic.DeliveryLoops}), and a
- *       {@link io.carillon.topic.FilterListener} hears what each party of subscribers here wants. A
- *       stand-in has one target for all its filters, so a route is a path and nothing else.
- *   <li>A shared subscription on such a node ({@code ClusterSharedGroup}) has a share for each
- *       party here and for each stand-in, which get messages by the number of their members; within
- *       a party members take turns. A node that is alone has {@code Members} and nothing of that.
+ *   <li>A {@link io.carillon.topic.Target} is created once per subscription, and a trie node with
+ *       several holds their finished match. So if one filter matches, a publish costs a walk and no
+ *       copy, however many subscribers it has. Matches are merged only if several filters match.
+ *   <li>Matches are persistent data structures: a change copies one path of one delivery loop's
+ *       targets. So a match that was passed to another loop does not change, and subscribing to a
+ *       filter with a million subscribers copies a few kilobytes.
+ *   <li>A walk reads the version before and after, and is repeated if it has changed. Otherwise it
+ *       could miss a client that subscribes to {@code a/b} and then unsubscribes from {@code a/+}.
+ *   <li>A connection keeps a {@link io.carillon.topic.LiveMatch} per topic. It checks four counters
+ *       for its topic's first levels, so subscriptions under other levels cause no new walk. It
+ *       does not cache large matches: ten thousand publishers with a hundred thousand merged
+ *       targets each would not fit in memory.
+ *   <li>On a cluster node, a {@link io.carillon.topic.RemoteSubscribers} is a proxy for subscribers
+ *       elsewhere, with its own delivery loop ({@link io.carillon.topic.DeliveryLoops}). It has one
+ *       target for all its filters, so a route costs only its path. A {@link
+ *       io.carillon.topic.FilterListener} is told which filters the local subscribers have.
+ *   <li>There, a shared subscription ({@code ClusterSharedGroup}) has a share for each local party
+ *       and each proxy. Shares get messages in proportion to their members, who take turns within a
+ *       party. A standalone node needs only {@code Members}.
  * </ul>
  *
  * <h2>Memory</h2>
  *
- * A node's two fields hold the only child and the only subscription themselves; levels are UTF-8
- * without a {@code String} around them. Measured with compact headers, beside the session's own
- * {@code Subscription}: 112 bytes for each of a million filters {@code devices/ID/state}, 144 for
- * {@code devices/ID/#}, 36 for each of a million subscribers of one filter.
+ * A trie node holds a single child or subscription directly, and levels are UTF-8 arrays rather
+ * than strings. Measured with compact object headers, and without the session's own {@code
+ * Subscription}: 112 bytes for each of a million filters {@code devices/ID/state}, 144 for {@code
+ * devices/ID/#}, and 36 for each of a million subscribers of one filter.
  *
  * <h2>Declined alternatives</h2>
  *
  * <ul>
- *   <li>A lock per node: changes take about a microsecond each; one lock keeps counts, listener and
- *       version in step.
- *   <li>A concurrent set per filter: cannot be handed over as it was at a moment, and costs thrice
- *       the memory.
- *   <li>{@code ConcurrentHashMap} for the children: needs a {@code String} per level of each
- *       published topic, and some 150 bytes per inner node.
+ *   <li>A lock per trie node: a change takes about a microsecond, and one lock keeps the counts,
+ *       the listener and the version consistent.
+ *   <li>A concurrent set per filter: it offers no snapshot, and takes three times the memory.
+ *   <li>{@code ConcurrentHashMap} for the children: it needs a {@code String} for each level of
+ *       each published topic, and about 150 bytes per inner node.
  *   <li>One version for all topics: a hundred thousand clients that subscribe after a restart would
- *       make every connection walk for every message.
- *   <li>A cache of merged matches by topic, common to all connections: bounded caches keyed by what
- *       clients choose invite eviction attacks; each connection keeps its own.
+ *       make every connection walk the trie for every message.
+ *   <li>A shared cache of merged matches by topic: a bounded cache whose keys clients choose
+ *       invites eviction attacks, so each connection keeps its own.
  * </ul>
  *
  * <h2>Known costs</h2>
  *
  * <ul>
- *   <li>Doubling the table of a million children or subscribers holds the writers' lock for tens of
- *       milliseconds; readers go on.
- *   <li>Two filters with a hundred thousand subscribers each that match one topic are merged at
- *       each publish, some 0.1 microseconds per target; delivering costs more.
- *   <li>A level of a filter costs up to some 50 bytes: whoever decodes SUBSCRIBE limits their
- *       number.
+ *   <li>Doubling a table of a million children holds the writer lock for tens of milliseconds.
+ *       Readers are not blocked.
+ *   <li>If two filters with a hundred thousand subscribers each match one topic, they are merged at
+ *       each publish, at about 0.1 microseconds per target. Delivering costs more.
+ *   <li>A filter's level costs up to about 50 bytes, so SUBSCRIBE limits the number of levels.
  * </ul>
  *
  * <h2>Looks wrong, is right</h2>
  *
  * <ul>
- *   <li>A match holds a shared group and not its members: who joins or leaves makes nothing stale.
- *   <li>{@code LiveMatch} reads the stamp before the walk; the other order could keep an old match.
- *   <li>The table of a node's children never fills the slot of a removed child again before it is
- *       rebuilt: a reader may be about to compare it.
+ *   <li>A match holds a shared group rather than its members, so joining or leaving invalidates
+ *       nothing.
+ *   <li>{@code LiveMatch} reads the stamp before the walk. The other order could keep an outdated
+ *       match.
+ *   <li>A table of children reuses a removed child's slot only after a rebuild, because a reader
+ *       may be about to compare it.
  * </ul>
  */
 @NullMarked

@@ -7,8 +7,8 @@ import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.ReasonCode;
 
 /**
- * Decodes PUBACK, PUBREC, PUBREL and PUBCOMP, which have one shape. In 5.0 the reason code and the
- * properties may be left out: success then. Source: MQTT 5.0, 3.4 to 3.7.
+ * Decodes PUBACK, PUBREC, PUBREL and PUBCOMP, which have the same layout. In 5.0, the reason code
+ * and properties may be omitted, which means success. Source: MQTT 5.0, 3.4 to 3.7.
  */
 final class AckDecoder {
     private final BodyReader body;

@@ -5,7 +5,7 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.UserProperties;
 import org.jspecify.annotations.Nullable;
 
-/** Decodes AUTH, of 5.0 only. Source: MQTT 5.0, 3.15. */
+/** Decodes AUTH, which exists only in 5.0. Source: MQTT 5.0, 3.15. */
 final class AuthDecoder {
     private final BodyReader body;
     private final PropertyReader properties;
@@ -17,7 +17,7 @@ final class AuthDecoder {
 
     Auth decode() throws MalformedPacket {
         boolean ofClient = body.side() == Side.SERVER;
-        // Success without properties is an empty packet; only a server says success.
+        // An empty packet means success without properties, which only a server may send.
         if (body.remaining() == 0 && !ofClient) {
             return new Auth(ReasonCode.SUCCESS, null, null, null, UserProperties.NONE);
         }

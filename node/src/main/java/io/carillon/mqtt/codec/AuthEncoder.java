@@ -3,7 +3,7 @@ package io.carillon.mqtt.codec;
 import io.carillon.mqtt.packet.Auth;
 import org.jspecify.annotations.Nullable;
 
-/** Lays out AUTH. Source: MQTT 5.0, 3.15. */
+/** Encodes AUTH. Source: MQTT 5.0, 3.15. */
 final class AuthEncoder {
     private AuthEncoder() {}
 

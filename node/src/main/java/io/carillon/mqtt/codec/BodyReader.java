@@ -6,8 +6,9 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cursor over what follows the fixed header of one packet: reads the standard's data types and
- * never past the packet's end. One per decoder, opened anew for each packet. Source: MQTT 5.0, 1.5.
+ * A cursor over a packet's body, after its fixed header. It reads the standard's data types, and
+ * never beyond the packet's end. Each decoder has one, which is reopened for each packet. Source:
+ * MQTT 5.0, 1.5.
  */
 final class BodyReader {
     private static final byte[] EMPTY = {};
@@ -28,7 +29,7 @@ final class BodyReader {
         this.side = side;
     }
 
-    @SuppressWarnings("ReferenceEquality") // the very buffer of the packet before
+    @SuppressWarnings("ReferenceEquality") // identity with the previous packet's buffer
     void open(ByteBuffer in, int firstByte, int position, int end) {
         if (this.in != in) {
             this.in = in;
@@ -38,7 +39,7 @@ final class BodyReader {
         this.end = end;
     }
 
-    /** Lets go of the buffer. */
+    /** Drops the reference to the buffer. */
     void close() {
         in = CLOSED;
     }
@@ -59,7 +60,7 @@ final class BodyReader {
         this.version = version;
     }
 
-    /** Whether it is a bridge before 5.0, and says so. */
+    /** Returns whether an MQTT 3 client has set the bridge bit. */
     boolean isBridge() {
         return bridge;
     }
@@ -89,7 +90,7 @@ final class BodyReader {
         return end;
     }
 
-    /** Makes the packet end earlier, or at its real end again. */
+    /** Moves the end, to read only a part of the packet or to restore its real end. */
     void end(int end) {
         this.end = end;
     }
@@ -146,7 +147,7 @@ final class BodyReader {
         advance(u16());
     }
 
-    /** All that is left. */
+    /** Reads all remaining bytes. */
     byte[] rest() throws MalformedPacket {
         return bytes(remaining());
     }
@@ -171,7 +172,7 @@ final class BodyReader {
         return id;
     }
 
-    /** Goes forward by that many bytes and returns where it was. */
+    /** Skips that many bytes, and returns the previous position. */
     int advance(int bytes) throws MalformedPacket {
         int from = position;
         if (end - from < bytes) {

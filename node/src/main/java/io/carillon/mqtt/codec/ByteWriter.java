@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Bytes in the making, of the standard's data types, with a length that is known before they go to
- * a buffer. For packets off the hot path.
+ * A growable byte array for the standard's data types, so that a length is known before anything is
+ * written to a buffer. For packets off the hot path.
  */
 final class ByteWriter {
     private static final int FIRST_SIZE = 32;

@@ -6,7 +6,7 @@ import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
 import org.jspecify.annotations.Nullable;
 
-/** Lays out CONNACK. Source: MQTT 5.0, 3.2. */
+/** Encodes CONNACK. Source: MQTT 5.0, 3.2. */
 final class ConnackEncoder {
     private ConnackEncoder() {}
 

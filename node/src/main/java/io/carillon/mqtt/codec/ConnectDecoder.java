@@ -5,7 +5,10 @@ import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Will;
 
-/** Decodes CONNECT, which also tells the version of all that follows. Source: MQTT 5.0, 3.1. */
+/**
+ * Decodes CONNECT, which also sets the protocol version of all later packets. Source: MQTT 5.0,
+ * 3.1.
+ */
 final class ConnectDecoder {
     private static final int RESERVED = 0x01;
     private static final int CLEAN_START = 0x02;

@@ -5,7 +5,7 @@ import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Will;
 
-/** Lays out CONNECT. Source: MQTT 5.0, 3.1. */
+/** Encodes CONNECT. Source: MQTT 5.0, 3.1. */
 final class ConnectEncoder {
     private ConnectEncoder() {}
 

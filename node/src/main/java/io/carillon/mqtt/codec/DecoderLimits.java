@@ -1,18 +1,18 @@
 package io.carillon.mqtt.codec;
 
 /**
- * The limits of one packet. A packet above a limit is refused with the reason code that the
- * standard has for it, before memory is spent on it.
+ * The limits for one packet. A packet that exceeds one is refused with the standard's reason code,
+ * before memory is spent on it.
  *
- * @param connectBytesMax whole packets until the connection is accepted
- * @param packetBytesMax whole packets from then on, the Maximum Packet Size of our CONNACK
- * @param clientIdBytesMax the client id, 23 at the least [MQTT-3.1.3-5] [MQTT3-3.1.3-5]; that 3.1
- *     allows no more is not enforced, as few clients and no other server keep to it
- * @param topicBytesMax a topic name, at most 65,535; topic filters are held to it later, one by one
- * @param topicLevelsMax the levels of a topic name; the same
- * @param userPropertiesMax user properties of one packet
- * @param filtersMax topic filters of one SUBSCRIBE or UNSUBSCRIBE
- * @param validatePayloadFormat whether a payload that is announced as UTF-8 is checked
+ * @param connectBytesMax the packet size until the connection is accepted
+ * @param packetBytesMax the packet size after that, which CONNACK announces as Maximum Packet Size
+ * @param clientIdBytesMax at least 23 [MQTT-3.1.3-5] [MQTT3-3.1.3-5]; 3.1's maximum of 23 is not
+ *     enforced, since few clients and no other server observe it
+ * @param topicBytesMax of a topic name, at most 65,535; topic filters are checked later, one by one
+ * @param topicLevelsMax of a topic name, and likewise of filters
+ * @param userPropertiesMax per packet
+ * @param filtersMax per SUBSCRIBE or UNSUBSCRIBE
+ * @param validatePayloadFormat whether a payload that is declared as UTF-8 is validated
  */
 public record DecoderLimits(
         int connectBytesMax,
@@ -27,7 +27,7 @@ public record DecoderLimits(
     /** The largest packet that a remaining length can announce, in bytes. */
     public static final int STANDARD_BYTES_MAX = 5 + VariableByteInteger.MAX;
 
-    /** What the standard allows in topics and ids, with packets of up to 1 MiB. */
+    /** The standard's limits for topics and IDs, with packets of up to 1 MiB. */
     public static final DecoderLimits DEFAULT =
             new DecoderLimits(65_536, 1 << 20, 65_535, 65_535, 200, 200, 10_000, false);
 

@@ -3,7 +3,7 @@ package io.carillon.mqtt.codec;
 import io.carillon.mqtt.packet.Disconnect;
 import org.jspecify.annotations.Nullable;
 
-/** Lays out DISCONNECT. Source: MQTT 5.0, 3.14. */
+/** Encodes DISCONNECT. Source: MQTT 5.0, 3.14. */
 final class DisconnectEncoder {
     private DisconnectEncoder() {}
 

@@ -11,10 +11,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The properties that travel with a message, one by one: for whoever looks at a message or makes
- * one by hand. Null for those that it does not have.
+ * A message's forwarded properties in decoded form, for code that inspects or builds a message. An
+ * absent property is null.
  *
- * @param text whether the payload is announced to be UTF-8
+ * @param text whether the payload is declared as UTF-8
  */
 public record ForwardedProperties(
         boolean text,
@@ -23,7 +23,7 @@ public record ForwardedProperties(
         byte @Nullable [] correlationData,
         UserProperties users) {
 
-    /** What a message has. */
+    /** Decodes a message's properties. */
     public static ForwardedProperties of(MessageProperties properties) {
         boolean text = false;
         String contentType = null;
@@ -48,9 +48,10 @@ public record ForwardedProperties(
     }
 
     /**
-     * For a message of its own.
+     * Encodes the properties for a new message.
      *
-     * @throws IllegalArgumentException if one is too long, or holds what the standard forbids
+     * @throws IllegalArgumentException if one is too long, or contains something that the standard
+     *     forbids
      */
     public MessageProperties encode() {
         PropertyWriter out = new PropertyWriter();

@@ -6,8 +6,8 @@ import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A packet other than PUBLISH in the making: its parts, so that its size is known before a byte is
- * written, and so that what explains it to people can be left out when it would not fit.
+ * The parts of a packet other than PUBLISH, before it is written. So its size is known in advance,
+ * and its reason string and user properties can be omitted if they don't fit.
  */
 final class Frame {
     private final int firstByte;
@@ -24,33 +24,35 @@ final class Frame {
         this.hasProperties = hasProperties;
     }
 
-    /** What stands between the fixed header and the properties. */
+    /** The bytes between the fixed header and the properties. */
     ByteWriter head() {
         return head;
     }
 
-    /** The properties that must be there. */
+    /** The mandatory properties. */
     PropertyWriter properties() {
         return properties;
     }
 
-    /** What follows the properties. */
+    /** The bytes after the properties. */
     ByteWriter payload() {
         return payload;
     }
 
-    /** The properties that can be left out. */
+    /** Sets the properties that may be omitted. */
     void explain(@Nullable String reason, UserProperties userProperties) {
         reasonString.string(PropertyId.REASON_STRING, reason);
         users.users(userProperties);
     }
 
-    /** A reason code that goes, with the properties behind it, where it says nothing. */
+    /**
+     * Sets a trailing reason code, which is omitted if it means success and no properties follow.
+     */
     void lastReason(ReasonCode reason) {
         lastReason = reason;
     }
 
-    /** The amount of the explanation that fits. */
+    /** How much of the optional properties is included. */
     enum Detail {
         ALL,
         REASON_STRING,
@@ -58,8 +60,8 @@ final class Frame {
     }
 
     /**
-     * The most detail, at the most the one given, with which the packet is not above the limit; or
-     * null if even the bare packet is. [MQTT-3.2.2-19] [MQTT-3.2.2-20] [MQTT-3.4.2-2]
+     * Returns the most detail, up to the given level, with which the packet fits the limit, or null
+     * if even the bare packet does not. [MQTT-3.2.2-19] [MQTT-3.2.2-20] [MQTT-3.4.2-2]
      * [MQTT-3.4.2-3] [MQTT-3.5.2-2] [MQTT-3.5.2-3] [MQTT-3.6.2-2] [MQTT-3.6.2-3] [MQTT-3.7.2-2]
      * [MQTT-3.7.2-3] [MQTT-3.9.2-1] [MQTT-3.9.2-2] [MQTT-3.11.2-1] [MQTT-3.11.2-2] [MQTT-3.14.2-3]
      * [MQTT-3.14.2-4] [MQTT-3.15.2-2] [MQTT-3.15.2-3]

@@ -11,9 +11,9 @@ import static io.carillon.mqtt.packet.ReasonCode.UNSUPPORTED_PROTOCOL_VERSION;
 import io.carillon.mqtt.packet.ReasonCode;
 
 /**
- * The faults that a packet can have by itself: one name per cause, so that logs and counters say
- * which, behind the reason code that goes on the wire. A packet that cannot be parsed is malformed
- * (0x81); one that parses to what the protocol forbids is a protocol error (0x82) [MQTT-4.13.1-1].
+ * The ways in which a single packet can be invalid. Each cause has a name, so that logs and
+ * counters are more specific than the reason code on the wire. A packet that cannot be parsed is
+ * malformed (0x81), and one that the protocol forbids is a protocol error (0x82) [MQTT-4.13.1-1].
  */
 public enum Malformation {
     // The fixed header.
@@ -70,7 +70,7 @@ public enum Malformation {
     PAYLOAD_NOT_UTF8(
             ReasonCode.PAYLOAD_FORMAT_INVALID, "the payload is marked as UTF-8 but is invalid"),
 
-    // SUBSCRIBE, UNSUBSCRIBE and their answers.
+    // SUBSCRIBE, UNSUBSCRIBE and their responses.
     NO_FILTER(PROTOCOL_ERROR, "there is no topic filter"),
     TOO_MANY_FILTERS(QUOTA_EXCEEDED, "more topic filters than the server accepts at once"),
     SUBSCRIPTION_RESERVED_BITS(MALFORMED_PACKET, "a reserved bit of the options is set"),
@@ -87,12 +87,12 @@ public enum Malformation {
         this.sentence = sentence;
     }
 
-    /** What CONNACK or DISCONNECT says. */
+    /** Returns the reason code for CONNACK or DISCONNECT. */
     public ReasonCode reason() {
         return reason;
     }
 
-    /** What is wrong, for people. */
+    /** Describes the problem. */
     public String sentence() {
         return sentence;
     }

@@ -4,9 +4,9 @@ import io.carillon.mqtt.packet.ReasonCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one way in which decoding fails; the connection ends with it [MQTT-4.13.1-1] [MQTT3-4.8.0-1].
- * Carries the named cause and the type of the packet. Has no stack trace: whoever sends garbage
- * must not cost us more than that.
+ * The only exception that decoding throws. It closes the connection [MQTT-4.13.1-1]
+ * [MQTT3-4.8.0-1], and carries the cause and the packet's type. It has no stack trace, so that
+ * garbage input stays cheap.
  */
 public final class MalformedPacket extends Exception {
     private static final long serialVersionUID = 1L;
@@ -30,7 +30,7 @@ public final class MalformedPacket extends Exception {
         return malformation;
     }
 
-    /** The reason for CONNACK, if CONNECT is what was malformed, or else for DISCONNECT. */
+    /** Returns the reason code for CONNACK if the CONNECT was malformed, or else for DISCONNECT. */
     public ReasonCode reason() {
         return malformation.reason();
     }

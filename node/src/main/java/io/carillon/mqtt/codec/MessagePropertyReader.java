@@ -6,9 +6,9 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Reads the properties of a PUBLISH or a will: checks all, keeps the bytes of those that travel
- * with the message, and the values of those that end here. No allocation but that one array. One
- * per decoder.
+ * Reads and validates the properties of a PUBLISH or a will. It keeps the bytes of those that are
+ * forwarded with the message, and the values of the others. It allocates only that one array. Each
+ * decoder has one.
  */
 final class MessagePropertyReader {
     /** Several subscriptions of a client may match one message [MQTT-3.3.4-3]. */
@@ -32,7 +32,7 @@ final class MessagePropertyReader {
         clear();
     }
 
-    /** What a message without properties has. */
+    /** Resets to a message without properties. */
     void clear() {
         forwardedBytes = 0;
         if (subscriptionIdCount > 0) { // storing a reference costs a fence, see PacketDecoder
@@ -111,7 +111,7 @@ final class MessagePropertyReader {
         subscriptionIds[subscriptionIdCount++] = properties.subscriptionId();
     }
 
-    /** Copies what travels, leaving out the rest; all of it has been checked before. */
+    /** Copies only the forwarded properties, all of which have been validated. */
     private byte[] forwarded(int from, int length) {
         ByteBuffer in = body.buffer();
         byte[] kept = new byte[forwardedBytes];
@@ -128,7 +128,7 @@ final class MessagePropertyReader {
         return kept;
     }
 
-    /** How long the checked property is that starts there, with its identifier. */
+    /** Returns the length of the validated property at that position, including its identifier. */
     private static int bytes(ByteBuffer in, int at) {
         return switch (in.get(at)) {
             case PropertyId.PAYLOAD_FORMAT -> 2;
@@ -169,7 +169,7 @@ final class MessagePropertyReader {
         return delaySeconds;
     }
 
-    /** Whether the payload is announced to be UTF-8. */
+    /** Returns whether the payload is declared as UTF-8. */
     boolean isText() {
         return text;
     }

@@ -12,20 +12,20 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the bytes that one connection receives into packets. Belongs to the connection's event
- * loop.
+ * Decodes one connection's bytes into packets. Used on the connection's event loop.
  *
- * <p>On a server the first packet must be CONNECT, and there is no second [MQTT-3.1.0-1]
- * [MQTT-3.1.0-2] [MQTT3-3.1.0-1] [MQTT3-3.1.0-2]; the decoder sees to both, and takes the version
- * from it. Until {@link #accepted} a packet is held to the smaller limit, and no topic alias is
- * valid: a connection decodes nothing but AUTH and DISCONNECT meanwhile and leaves the rest in the
- * buffer. A client calls {@code accepted} before its first packet arrives.
+ * <p>On a server, the first packet must be CONNECT, and there must be no second one [MQTT-3.1.0-1]
+ * [MQTT-3.1.0-2] [MQTT3-3.1.0-1] [MQTT3-3.1.0-2]. The decoder enforces both, and takes the version
+ * from it. Until {@link #accepted}, the smaller packet limit applies and no topic alias is valid;
+ * meanwhile a connection decodes only AUTH and DISCONNECT, and leaves the rest in the buffer. A
+ * client calls {@code accepted} before its first packet arrives.
  *
- * <p>After a {@link MalformedPacket} the connection ends: nothing was consumed, and the same bytes
- * would fail again.
+ * <p>After a {@link MalformedPacket}, the connection must close: nothing was consumed, and the same
+ * bytes would fail again.
  *
- * <p>The decoder and its parts live long, and the collector charges a memory fence for each
- * reference stored in such an object. So a usual PUBLISH or acknowledgement stores none.
+ * <p>The decoder and its parts are long-lived, and the garbage collector's write barrier costs a
+ * memory fence for each reference stored in such an object. So a typical PUBLISH or acknowledgement
+ * stores none.
  */
 @OnEventLoop
 public final class PacketDecoder {
@@ -48,11 +48,11 @@ public final class PacketDecoder {
     private final DisconnectDecoder disconnect;
     private final AuthDecoder auth;
 
-    // For the connection.
+    // The connection's state.
     private int packetBytesMax;
     private boolean connected;
 
-    // For the packet at hand.
+    // The current packet's state.
     private boolean hasHeader;
     private int firstByte;
     private int headerBytes;
@@ -83,8 +83,7 @@ public final class PacketDecoder {
     }
 
     /**
-     * Goes over to the full packet size, to that version, and to the topic aliases that we
-     * announced.
+     * Switches to the full packet size, the given version, and the announced topic aliases.
      *
      * @param topicAliasMaximum 0 to 65,535
      */
@@ -95,9 +94,9 @@ public final class PacketDecoder {
     }
 
     /**
-     * The version that CONNECT named, also if it proved malformed further on; for a level that we
-     * do not support, the version in which to say so. Null as long as no version is known: there is
-     * no way to answer then but to close.
+     * Returns the version in the CONNECT, even if the rest was malformed. For an unsupported level,
+     * it is the version in which to respond. It is null while unknown, and the only possible
+     * response is then to close.
      */
     public @Nullable MqttVersion version() {
         return body.version();
@@ -108,17 +107,17 @@ public final class PacketDecoder {
         return body.isBridge();
     }
 
-    /** How many bytes must be there, from the position, before decoding can go on. */
+    /** Returns how many bytes must be available from the position before decoding can continue. */
     public int neededBytes() {
         return neededBytes;
     }
 
     /**
-     * The packet at the position, consumed; or null if it is not whole yet, with nothing consumed.
-     * The next call must find the same bytes at the position, and more behind them.
+     * Consumes and returns the packet at the position, or returns null and consumes nothing if it
+     * is incomplete. The next call must find the same bytes at the position, followed by more.
      *
-     * @throws MalformedPacket if the bytes are no packet that the standard allows here, possibly
-     *     before all are there
+     * @throws MalformedPacket if the bytes are not a packet that the standard allows here, possibly
+     *     before it is complete
      */
     public @Nullable Packet decode(ByteBuffer in) throws MalformedPacket {
         if (!isWhole(in)) {
@@ -134,7 +133,7 @@ public final class PacketDecoder {
         return packet;
     }
 
-    /** The same at the reader index of Netty's buffer, which costs a view for each packet. */
+    /** Decodes at the reader index of a Netty buffer, which costs a view for each packet. */
     public @Nullable Packet decode(ByteBuf in) throws MalformedPacket {
         ByteBuffer view = in.nioBuffer();
         try {
@@ -164,7 +163,9 @@ public final class PacketDecoder {
         neededBytes = HEADER_BYTES_MIN;
     }
 
-    /** Lets go of the buffer of the last packet, which is kept for the next one until then. */
+    /**
+     * Drops the reference to the last packet's buffer, which is otherwise kept for the next packet.
+     */
     public void forgetBuffer() {
         body.close();
     }
@@ -176,7 +177,7 @@ public final class PacketDecoder {
         return hasHeader && in.remaining() >= neededBytes;
     }
 
-    /** True once the fixed header is there and checked; false while bytes of it are missing. */
+    /** Returns true once the fixed header is complete and valid. */
     private boolean readHeader(ByteBuffer in) throws MalformedPacket {
         int start = in.position();
         int first = in.get(start) & 0xFF;

@@ -28,14 +28,14 @@ import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns packets into the bytes that one connection sends, in the version of its peer. Belongs to
- * the connection's event loop; packets go out in the order in which they are encoded, as topic
- * aliases depend on it.
+ * Encodes one connection's packets in its peer's protocol version. Used on the connection's event
+ * loop. Packets must be sent in the order in which they are encoded, because topic aliases depend
+ * on it.
  *
- * <p>A packet that the version does not know (DISCONNECT and AUTH of a server before 5.0, a CONNACK
- * for whose reason 3.x has no code) or that is larger than the peer accepts [MQTT-3.1.2-24] is not
- * written: its size is 0. Reason strings and user properties are left out where they would make a
- * packet too large, or where the peer did not ask for them [MQTT-3.1.2-29].
+ * <p>A packet is not written, and has size 0, if it is larger than the peer accepts [MQTT-3.1.2-24]
+ * or does not exist in that version: a server's DISCONNECT and AUTH before 5.0, and a CONNACK whose
+ * reason has no 3.x code. Reason strings and user properties are omitted if they would make a
+ * packet too large, or if the peer did not request them [MQTT-3.1.2-29].
  */
 @OnEventLoop
 public final class PacketEncoder {
@@ -64,7 +64,7 @@ public final class PacketEncoder {
     }
 
     /**
-     * Sets what the peer accepts, as its CONNECT or CONNACK says.
+     * Sets the peer's limits, from its CONNECT or CONNACK.
      *
      * @param maximumPacketSize in bytes, or {@link Integer#MAX_VALUE}
      * @param requestProblemInformation whether packets other than PUBLISH, CONNACK and DISCONNECT
@@ -78,7 +78,7 @@ public final class PacketEncoder {
         publish.topicAliasMaximum(topicAliasMaximum);
     }
 
-    /** Sets what the client accepts, before even CONNACK is written. */
+    /** Sets a client's limits, which already apply to its CONNACK. */
     public void peer(ConnectProperties given) {
         peer(
                 given.maximumPacketSize(),
@@ -86,7 +86,7 @@ public final class PacketEncoder {
                 given.topicAliasMaximum());
     }
 
-    /** Sets what the server accepts. */
+    /** Sets a server's limits. */
     public void peer(ConnackProperties given) {
         peer(given.maximumPacketSize(), true, given.topicAliasMaximum());
     }
@@ -108,9 +108,9 @@ public final class PacketEncoder {
     /**
      * Writes the packet at the writer index.
      *
-     * @return the bytes written; 0 if the packet is not for this peer
-     * @throws IllegalArgumentException if the topic alias is above the peer's maximum, or a string
-     *     longer than 65,535 bytes
+     * @return the bytes written, or 0 if this peer can't receive the packet
+     * @throws IllegalArgumentException if the topic alias exceeds the peer's maximum, or a string
+     *     exceeds 65,535 bytes
      */
     public int encode(Packet packet, ByteBuf out) {
         return encodeOrMeasure(packet, out);
@@ -153,7 +153,7 @@ public final class PacketEncoder {
         return size;
     }
 
-    /** Four bytes where there is nothing to say, which is nearly always. */
+    /** A plain success, which is nearly always the case, takes four bytes. */
     private int ack(
             PacketType type,
             int packetId,

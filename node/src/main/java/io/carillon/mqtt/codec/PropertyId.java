@@ -33,7 +33,7 @@ final class PropertyId {
     static final int SUBSCRIPTION_ID_AVAILABLE = 0x29;
     static final int SHARED_AVAILABLE = 0x2A;
 
-    /** Those of a message that travel with it unaltered. */
+    /** A message's properties that are forwarded unaltered. */
     static final long FORWARDED =
             set(PAYLOAD_FORMAT, CONTENT_TYPE, RESPONSE_TOPIC, CORRELATION_DATA, USER_PROPERTY);
 

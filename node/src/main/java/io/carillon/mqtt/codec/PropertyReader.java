@@ -6,9 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cursor over the properties of one packet: finds the next identifier, refuses those that do not
- * belong there or come twice, and reads values with the checks they share. After the last property
- * the body goes on behind them. One per decoder. Source: MQTT 5.0, 2.2.2.
+ * A cursor over one packet's properties. It finds the next identifier, refuses those that are not
+ * allowed or are repeated, and reads values with their common checks. After the last property, the
+ * body reader continues behind them. Each decoder has one. Source: MQTT 5.0, 2.2.2.
  */
 final class PropertyReader {
     private final BodyReader body;
@@ -46,7 +46,7 @@ final class PropertyReader {
         body.end(body.position() + length);
     }
 
-    /** The identifier of the next property, whose value must be read then, or 0 at the end. */
+    /** Returns the next property's identifier, whose value must then be read, or 0 at the end. */
     int next() throws MalformedPacket {
         if (body.remaining() == 0) {
             body.end(bodyEnd);
@@ -80,7 +80,7 @@ final class PropertyReader {
         return value;
     }
 
-    /** A number of bytes, at most {@link Integer#MAX_VALUE}: no packet is larger anyway. */
+    /** Reads a size in bytes, capped at {@link Integer#MAX_VALUE}, since no packet is larger. */
     int positiveSize() throws MalformedPacket {
         long value = body.u32();
         if (value == 0) {
@@ -97,7 +97,7 @@ final class PropertyReader {
         return value;
     }
 
-    /** Keeps the user property that comes next [MQTT-1.5.7-1]. */
+    /** Reads and keeps the next user property [MQTT-1.5.7-1]. */
     void user() throws MalformedPacket {
         countUser();
         if (users == null) {
@@ -106,14 +106,14 @@ final class PropertyReader {
         users.add(new UserProperties.Pair(body.string(), body.string()));
     }
 
-    /** Checks the user property that comes next [MQTT-1.5.7-1]. */
+    /** Validates and skips the next user property [MQTT-1.5.7-1]. */
     void skipUser() throws MalformedPacket {
         countUser();
         body.skipString();
         body.skipString();
     }
 
-    /** Those kept, in the order of arrival. */
+    /** Returns the kept user properties, in order. */
     UserProperties users() {
         return users == null ? UserProperties.NONE : new UserProperties(users);
     }

@@ -3,7 +3,10 @@ package io.carillon.mqtt.codec;
 import io.carillon.mqtt.packet.UserProperties;
 import org.jspecify.annotations.Nullable;
 
-/** Writes properties, each only where there is something to say. Source: MQTT 5.0, 2.2.2. */
+/**
+ * Writes properties, omitting those that are absent or have their default value. Source: MQTT 5.0,
+ * 2.2.2.
+ */
 final class PropertyWriter {
     private final ByteWriter out = new ByteWriter();
 

@@ -9,8 +9,8 @@ import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes PUBLISH, the hot path: allocates the packet, its message and the payload, and nothing
- * else where the topic is known. Source: MQTT 5.0, 3.3.
+ * Decodes PUBLISH, the hot path. If the topic is cached, it allocates only the packet, its message
+ * and the payload. Source: MQTT 5.0, 3.3.
  */
 final class PublishDecoder {
     private final BodyReader body;

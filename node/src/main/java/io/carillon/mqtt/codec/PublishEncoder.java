@@ -7,8 +7,8 @@ import io.netty.buffer.ByteBuf;
 import java.time.InstantSource;
 
 /**
- * Encodes PUBLISH, the hot path: computes the lengths once, then writes straight through; allocates
- * nothing. Source: MQTT 5.0, 3.3.
+ * Encodes PUBLISH, the hot path. It computes the lengths, then writes in one pass without
+ * allocating. Source: MQTT 5.0, 3.3.
  */
 final class PublishEncoder {
     private static final int EXPIRY_BYTES = 5;
@@ -66,7 +66,10 @@ final class PublishEncoder {
         if (packet.topicAlias() != 0) {
             out.writeByte(PropertyId.TOPIC_ALIAS);
             out.writeShort(packet.topicAlias());
-            var _ = aliases.put(packet.topicAlias(), message.topic()); // else it is told anew
+            var _ =
+                    aliases.put(
+                            packet.topicAlias(),
+                            message.topic()); // if it does not fit, the name is sent again
         }
         // [MQTT-3.3.4-3] [MQTT-3.3.4-4]
         for (int identifier : packet.subscriptionIdentifiers()) {
@@ -78,7 +81,7 @@ final class PublishEncoder {
         out.writeBytes(message.properties().encoded());
     }
 
-    /** What is left, rounded up: a message that is still alive never says 0. */
+    /** Returns the remaining interval, rounded up, so that an unexpired message never has 0. */
     private long remainingSeconds(long expiresAtMillis) {
         long millis = Math.max(0, expiresAtMillis - clock.millis());
         return Math.min((millis + 999) / 1000, 0xFFFF_FFFFL);

@@ -16,7 +16,7 @@ final class ReasonProperties {
         this.properties = properties;
     }
 
-    /** What a packet without properties has. */
+    /** Resets to a packet without properties. */
     void clear() {
         reasonString = null;
         if (!users.isEmpty()) { // storing a reference costs a fence, see PacketDecoder

@@ -80,7 +80,7 @@ final class ReasonTable {
                     SERVER_MOVED,
                     CONNECTION_RATE_EXCEEDED);
 
-    /** What a client may say [MQTT-3.14.2-1]. */
+    /** The codes that a client may send [MQTT-3.14.2-1]. */
     static final ReasonTable DISCONNECT_OF_CLIENT =
             new ReasonTable(
                     SUCCESS,
@@ -98,7 +98,9 @@ final class ReasonTable {
                     ADMINISTRATIVE_ACTION,
                     PAYLOAD_FORMAT_INVALID);
 
-    /** What a server may say; 0 too, as that is what a packet without reason stands for. */
+    /**
+     * The codes that a server may send, including 0, which a packet without a reason code implies.
+     */
     static final ReasonTable DISCONNECT_OF_SERVER =
             new ReasonTable(
                     SUCCESS,

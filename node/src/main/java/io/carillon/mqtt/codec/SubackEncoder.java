@@ -5,7 +5,7 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Unsuback;
 
-/** Lays out SUBACK and UNSUBACK. Source: MQTT 5.0, 3.9 and 3.11. */
+/** Encodes SUBACK and UNSUBACK. Source: MQTT 5.0, 3.9 and 3.11. */
 final class SubackEncoder {
     private SubackEncoder() {}
 
@@ -33,8 +33,8 @@ final class SubackEncoder {
     }
 
     /**
-     * 3.1.1 has one code for every failure [MQTT3-3.9.3-2]. 3.1 has none: it wants a refused filter
-     * acknowledged like any other, so that its client sees QoS 0 granted and no message.
+     * 3.1.1 has one code for every failure [MQTT3-3.9.3-2]. 3.1 has none and acknowledges a refused
+     * filter like any other, so its client is granted QoS 0 and gets no messages.
      */
     private static int code(ReasonCode reason, MqttVersion version) {
         if (!reason.isError()) {

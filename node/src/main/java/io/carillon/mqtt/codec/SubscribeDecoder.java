@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decodes SUBSCRIBE and UNSUBSCRIBE. Whether a filter is valid is the session's to say, filter by
- * filter; here it is only a well-formed string [MQTT-3.8.3-1] [MQTT-3.10.3-1] [MQTT3-3.8.3-1]
- * [MQTT3-3.10.3-1]. Source: MQTT 5.0, 3.8 and 3.10.
+ * Decodes SUBSCRIBE and UNSUBSCRIBE. It checks only that each filter is a well-formed string
+ * [MQTT-3.8.3-1] [MQTT-3.10.3-1] [MQTT3-3.8.3-1] [MQTT3-3.10.3-1]; filters are validated later, one
+ * by one. Source: MQTT 5.0, 3.8 and 3.10.
  */
 final class SubscribeDecoder {
     private static final int QOS = 0x03;
@@ -91,7 +91,7 @@ final class SubscribeDecoder {
             throw body.malformed(Malformation.SUBSCRIPTION_QOS_3);
         }
         if (body.isBridge()) {
-            // What it sent does not come back, and what is retained stays so.
+            // A bridge does not get its own messages back, and sees the retain flag as published.
             boolean shared = filter.startsWith(SHARE);
             return new SubscriptionOptions(
                     QoS.of(bits & QOS), !shared, true, RetainHandling.ALWAYS);

@@ -4,7 +4,7 @@ import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Unsubscribe;
 
-/** Lays out SUBSCRIBE and UNSUBSCRIBE. Source: MQTT 5.0, 3.8 and 3.10. */
+/** Encodes SUBSCRIBE and UNSUBSCRIBE. Source: MQTT 5.0, 3.8 and 3.10. */
 final class SubscribeEncoder {
     private SubscribeEncoder() {}
 

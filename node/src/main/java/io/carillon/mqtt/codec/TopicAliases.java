@@ -5,23 +5,23 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topic aliases of one direction of a connection; grows up to the maximum as aliases are used,
- * and bounded in bytes. Lives and dies with the connection [MQTT-3.3.2-7].
+ * The topic aliases for one direction of a connection. It grows on demand up to the maximum, and is
+ * bounded in bytes. Aliases last only as long as the connection [MQTT-3.3.2-7].
  */
 final class TopicAliases {
     private static final int FIRST_SIZE = 8;
 
-    /** What the topics of few aliases may have together, in bytes. */
+    /** The minimum byte limit for all aliased topics. */
     private static final int BYTES_MAX_LEAST = 128 << 10;
 
-    /** Of many each may have so many on average. */
+    /** The average bytes per topic that a higher maximum allows. */
     private static final int TOPIC_BYTES_MEAN_MAX = 256;
 
     private int maximum;
     private int bytes;
     private @Nullable Topic[] topics = {};
 
-    /** Sets the highest alias, 0 to 65,535; nothing is known then. */
+    /** Sets the highest alias, 0 to 65,535, and clears all aliases. */
     void maximum(int maximum) {
         this.maximum = maximum;
         bytes = 0;
@@ -38,9 +38,9 @@ final class TopicAliases {
     }
 
     /**
-     * Lets an allowed alias stand for a topic.
+     * Assigns an allowed alias to a topic.
      *
-     * @return false if the topics would have too many bytes: then it stands for none
+     * @return false if the topics would exceed the byte limit; the alias is then unassigned
      */
     boolean put(int alias, Topic topic) {
         if (alias >= topics.length) {

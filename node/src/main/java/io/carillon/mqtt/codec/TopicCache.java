@@ -8,10 +8,9 @@ import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topics that a connection used of late, by their bytes: a repeated topic costs neither a UTF-8
- * check nor a String, and comes out as the same object. At most {@value #ENTRIES} of at most
- * {@value #TOPIC_BYTES_MAX} bytes; a new one displaces the oldest of the two entries that it may be
- * in.
+ * Caches a connection's recent topics by their bytes, so that a repeated topic needs neither a
+ * UTF-8 check nor a String, and is the same object. It holds {@value #ENTRIES} topics of up to
+ * {@value #TOPIC_BYTES_MAX} bytes. A new topic evicts the older of its two possible entries.
  */
 final class TopicCache {
     static final int TOPIC_BYTES_MAX = Topic.REMEMBERED_BYTES_MAX;
@@ -23,7 +22,7 @@ final class TopicCache {
     private final int[] hashes = new int[ENTRIES];
     private final @Nullable Topic[] topics = new Topic[ENTRIES];
 
-    /** Most clients publish to one topic again and again: that needs no hash. */
+    /** Most clients publish to the same topic repeatedly, which then needs no hash. */
     private @Nullable Topic last;
 
     /** The topic that was found or put last, if it has these bytes; else null. */
@@ -82,7 +81,7 @@ final class TopicCache {
         return product ^ product >>> 32;
     }
 
-    /** Word by word, the last one first: topics mostly differ at their end. */
+    /** Compares word by word from the end, where topics usually differ. */
     private static boolean same(byte[] utf8, ByteBuffer in, int from, int length) {
         if (utf8.length != length) {
             return false;

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Reads topic names, checks them, and remembers those seen of late. One per decoder. */
+/** Reads and validates topic names, and caches recent ones. Each decoder has one. */
 final class TopicReader {
     private final BodyReader body;
     private @Nullable TopicCache cache;
@@ -15,7 +15,7 @@ final class TopicReader {
         this.body = body;
     }
 
-    /** The topic that comes next, or null if its name is empty. */
+    /** Reads the next topic, or returns null if its name is empty. */
     @Nullable Topic read() throws MalformedPacket {
         int length = body.u16();
         if (length == 0) {
@@ -30,7 +30,7 @@ final class TopicReader {
         return last != null ? last : findOrCheck(cache, from, length);
     }
 
-    /** The same, for a topic that is not expected again. */
+    /** Like {@link #read}, but without caching the topic. */
     @Nullable Topic readOnce() throws MalformedPacket {
         int length = body.u16();
         return length == 0 ? null : check(body.advance(length), length);

@@ -2,14 +2,17 @@ package io.carillon.mqtt.codec;
 
 import io.netty.buffer.ByteBuf;
 
-/** The standard's integer of one to four bytes, seven bits in each. Source: MQTT 5.0, 1.5.5. */
+/**
+ * The standard's Variable Byte Integer: one to four bytes of seven bits each. Source: MQTT 5.0,
+ * 1.5.5.
+ */
 final class VariableByteInteger {
     /** The highest value, 268,435,455. */
     static final int MAX = (1 << 28) - 1;
 
     private VariableByteInteger() {}
 
-    /** How many bytes the value takes at the least [MQTT-1.5.5-1]. */
+    /** Returns the value's minimal encoded size [MQTT-1.5.5-1]. */
     static int bytes(int value) {
         if (value < 1 << 7) {
             return 1;

@@ -1,8 +1,8 @@
 /**
- * Turns bytes into packets and packets into bytes, for MQTT 3.1, 3.1.1 and 5.0 and for both sides
- * of a connection. {@link io.carillon.mqtt.codec.PacketDecoder} and {@link
- * io.carillon.mqtt.codec.PacketEncoder} belong to one connection and its event loop; all else here
- * is theirs. What leaves the decoder is checked as far as a packet by itself can be.
+ * Decodes and encodes packets for MQTT 3.1, 3.1.1 and 5.0, on both sides of a connection. {@link
+ * io.carillon.mqtt.codec.PacketDecoder} and {@link io.carillon.mqtt.codec.PacketEncoder} each
+ * belong to one connection and its event loop; the other classes are their parts. A decoded packet
+ * has passed every check that needs no session state.
  */
 @NullMarked
 package io.carillon.mqtt.codec;

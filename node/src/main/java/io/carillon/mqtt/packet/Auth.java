@@ -2,7 +2,7 @@ package io.carillon.mqtt.packet;
 
 import org.jspecify.annotations.Nullable;
 
-/** AUTH: a step of enhanced authentication, either way. Source: MQTT 5.0, 3.15. */
+/** AUTH: a step of enhanced authentication, in either direction. Source: MQTT 5.0, 3.15. */
 public record Auth(
         ReasonCode reason,
         @Nullable String method,

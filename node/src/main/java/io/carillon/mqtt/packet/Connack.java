@@ -3,8 +3,8 @@ package io.carillon.mqtt.packet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * CONNACK: the answer to CONNECT. The encoder turns the reason into a return code for 3.x. Source:
- * MQTT 5.0, 3.2.
+ * CONNACK: the response to CONNECT. For 3.x, the encoder turns the reason into a return code.
+ * Source: MQTT 5.0, 3.2.
  */
 public record Connack(boolean sessionPresent, ReasonCode reason, ConnackProperties properties)
         implements Packet {

@@ -25,7 +25,7 @@ public record ConnackProperties(
         @Nullable String authenticationMethod,
         byte @Nullable [] authenticationData) {
 
-    /** Nothing said: all the standard's defaults. */
+    /** All of the standard's defaults. */
     public static final ConnackProperties DEFAULT = builder().build();
 
     /** A builder in which everything has the standard's default. */
@@ -33,7 +33,7 @@ public record ConnackProperties(
         return new Builder();
     }
 
-    /** Collects the properties by name. One thread. */
+    /** Not thread-safe. */
     public static final class Builder {
         private @Nullable Long sessionExpirySeconds = null;
         private int receiveMaximum = 65_535;

@@ -29,7 +29,7 @@ public record ConnectProperties(
 
     public static final int NO_RECEIVE_MAXIMUM = 65_535;
 
-    /** What a client has that sends no properties, and every 3.x client. */
+    /** The properties of a client that sends none, including every 3.x client. */
     public static final ConnectProperties DEFAULT = expiringAfter(0);
 
     /** Leaves out a Receive Maximum that has its default value. */

@@ -1,8 +1,8 @@
 package io.carillon.mqtt.packet;
 
 /**
- * A topic name or filter that the standard does not allow; the message names the cause. No stack
- * trace.
+ * Thrown for a topic name or filter that the standard does not allow. The message gives the cause.
+ * Has no stack trace.
  */
 public final class InvalidTopic extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -30,7 +30,7 @@ public record Message(
         return new Message(topic, payload, MessageProperties.NONE, NEVER);
     }
 
-    /** The same, to be timed. */
+    /** Returns a copy with an arrival time, for latency sampling. */
     public Message arrived(int moment) {
         return new Message(topic, payload, properties, expiresAtMillis, moment);
     }
@@ -43,7 +43,7 @@ public record Message(
         return nowMillis >= expiresAtMillis;
     }
 
-    /** Roughly what it takes in a queue: topic, payload and properties, in bytes. */
+    /** Returns its approximate size in a queue: topic, payload and properties. */
     public int bytes() {
         return topic.utf8().length + payload.length + properties.encoded().length;
     }

@@ -7,11 +7,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The properties of a message that travel unaltered from publisher to subscriber: payload format
- * indicator, content type, response topic, correlation data and user properties, kept in the very
- * bytes and the order in which they arrived [MQTT-3.3.2-4] [MQTT-3.3.2-15] [MQTT-3.3.2-16]
- * [MQTT-3.3.2-17] [MQTT-3.3.2-18] [MQTT-3.3.2-20]. Encoding a message for a subscriber thus copies
- * them once, and parses nothing. Immutable.
+ * The properties that are forwarded unaltered from publisher to subscriber: payload format
+ * indicator, content type, response topic, correlation data and user properties. They keep the
+ * bytes and order in which they arrived [MQTT-3.3.2-4] [MQTT-3.3.2-15] [MQTT-3.3.2-16]
+ * [MQTT-3.3.2-17] [MQTT-3.3.2-18] [MQTT-3.3.2-20], so encoding a message copies them once without
+ * parsing. Immutable.
  */
 public final class MessageProperties {
     /** No property at all. */
@@ -23,15 +23,16 @@ public final class MessageProperties {
         this.encoded = encoded;
     }
 
-    /** The properties of bytes that the decoder has checked; the array becomes their own. */
+    /** Wraps bytes that the decoder has validated, and takes ownership of the array. */
     public static MessageProperties ofChecked(byte[] encoded) {
         return encoded.length == 0 ? NONE : new MessageProperties(encoded);
     }
 
     /**
-     * The properties of bytes that come from a disk or another node.
+     * Validates and wraps bytes from disk or from another node.
      *
-     * @throws IllegalArgumentException if they are not whole, or not of those that travel
+     * @throws IllegalArgumentException if they are truncated, or contain a property that is not
+     *     forwarded
      */
     public static MessageProperties of(byte[] encoded) {
         int at = 0;
@@ -44,7 +45,10 @@ public final class MessageProperties {
         return ofChecked(encoded);
     }
 
-    /** Where the next one begins, or beyond the end. Source: MQTT 5.0, 2.2.2.2. */
+    /**
+     * Returns the position of the next property, which may be beyond the end. Source: MQTT 5.0,
+     * 2.2.2.2.
+     */
     private static int behindProperty(byte[] encoded, int at) {
         return switch (encoded[at]) {
             case 0x01 -> at + 2; // payload format indicator
@@ -58,14 +62,16 @@ public final class MessageProperties {
         };
     }
 
-    /** Behind two bytes with a length, and as many bytes. */
+    /** Returns the position after a field with a two-byte length. */
     private static int behindField(byte[] encoded, int at) {
         return at + 2 > encoded.length
                 ? encoded.length + 1
                 : at + 2 + ((encoded[at] & 0xFF) << 8 | encoded[at + 1] & 0xFF);
     }
 
-    /** The properties as on the wire, without a length before them; never to be written to. */
+    /**
+     * Returns the properties as on the wire, without their length prefix. Do not modify the array.
+     */
     public byte[] encoded() {
         return encoded;
     }
