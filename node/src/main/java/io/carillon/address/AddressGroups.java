@@ -4,16 +4,17 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 
 /**
- * Groups the addresses that count as one for limits by address: of IPv6 all that begin with the
- * same bits, since each customer of a provider has a network of them.
+ * Groups the addresses that share a per-address limit. IPv6 addresses are grouped by prefix,
+ * because each customer of a provider gets a whole network.
  *
- * @param ipv6PrefixLength 64 is the least that a customer gets; 128 counts each address by itself
+ * @param ipv6PrefixLength 64 is the smallest network that a customer gets; 128 counts each address
+ *     separately
  */
 public record AddressGroups(int ipv6PrefixLength) {
     private static final int ALL_OF_IPV4 = 32;
     private static final int ALL_OF_IPV6 = 128;
 
-    /** All addresses that count as one with that one. Groups are equal or have none in common. */
+    /** The group of an address. Groups are equal or disjoint. */
     public Network of(InetAddress address) {
         if (!(address instanceof Inet6Address)) {
             return new Network(address, ALL_OF_IPV4);
@@ -22,7 +23,7 @@ public record AddressGroups(int ipv6PrefixLength) {
         return new Network(address, length);
     }
 
-    /** Of a host with IPv4, whose address is in the last bits. Source: RFC 6052, 2.1; RFC 8215. */
+    /** True for NAT64, where the last bits are an IPv4 address. Source: RFC 6052, 2.1; RFC 8215. */
     private static boolean isTranslated(byte[] address) {
         return address[0] == 0
                 && address[1] == 0x64

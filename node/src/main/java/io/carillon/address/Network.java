@@ -6,7 +6,7 @@ import java.net.SocketAddress;
 import java.net.UnknownHostException;
 import java.util.regex.Pattern;
 
-/** An address, or all that begin with the same bits. Source: RFC 4632, 3.1. */
+/** A single address or a CIDR network. Source: RFC 4632, 3.1. */
 public record Network(InetAddress address, int prefix) {
     private static final Pattern FULL = Pattern.compile("(\\d+\\.){3}\\d+|.*:.*");
 
@@ -15,16 +15,16 @@ public record Network(InetAddress address, int prefix) {
     }
 
     /**
-     * A network such as 10.0.0.0/8 or 2001:db8::/32, or an address.
+     * Parses an address, or a network such as 10.0.0.0/8 or 2001:db8::/32.
      *
-     * @throws IllegalArgumentException if it is none, with what is wrong
+     * @throws IllegalArgumentException if it is neither
      */
     public static Network parse(String text) {
         String[] parts = text.split("/", 2);
         InetAddress address;
         try {
             if (!FULL.matcher(parts[0]).matches()) {
-                // Java would take 10.1 for 10.0.0.1.
+                // Java would parse 10.1 as 10.0.0.1.
                 throw new IllegalArgumentException("an IPv4 address has four numbers");
             }
             address = InetAddress.ofLiteral(parts[0]);
@@ -44,7 +44,7 @@ public record Network(InetAddress address, int prefix) {
         return new Network(address, prefix);
     }
 
-    /** The lowest address of a network: it is one, whichever of its addresses somebody names. */
+    /** The lowest address of a network, which is its canonical form. */
     private static InetAddress first(InetAddress address, int prefix) {
         byte[] bytes = address.getAddress();
         for (int bit = prefix; bit < bytes.length * Byte.SIZE; bit++) {
@@ -57,7 +57,7 @@ public record Network(InetAddress address, int prefix) {
         }
     }
 
-    /** True if it is that of a host in this network; an address without a host is in none. */
+    /** True if the address is in this network; false if it is not a resolved IP address. */
     public boolean has(SocketAddress other) {
         return other instanceof InetSocketAddress inet
                 && inet.getAddress() != null
@@ -80,7 +80,7 @@ public record Network(InetAddress address, int prefix) {
         return rest == 0 || (ours[whole] ^ theirs[whole]) >> Byte.SIZE - rest == 0;
     }
 
-    /** Always the same text for the same network. */
+    /** The canonical text of the network. */
     @Override
     public String toString() {
         String first = address.getHostAddress();

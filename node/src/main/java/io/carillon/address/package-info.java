@@ -1,4 +1,4 @@
-/** Addresses of hosts and networks, as people write them. */
+/** Parses and groups IP addresses and networks. */
 @NullMarked
 package io.carillon.address;
 

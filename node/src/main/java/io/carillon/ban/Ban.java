@@ -30,7 +30,7 @@ public record Ban(
     private static final int FORMAT = 1;
     private static final int USUAL_BYTES = 64;
 
-    /** The kinds of ban, with the word for each on disk, to other nodes and in the API. */
+    /** The kinds of ban, with their names on disk, between nodes and in the API. */
     public enum Kind {
         CLIENT("CLIENT"),
         USER("USER"),
@@ -43,9 +43,9 @@ public record Ban(
         }
 
         /**
-         * The kind of a word.
+         * Parses a name.
          *
-         * @throws IllegalArgumentException if there is none
+         * @throws IllegalArgumentException if it is unknown
          */
         public static Kind of(String word) {
             for (Kind kind : values()) {
@@ -64,9 +64,9 @@ public record Ban(
     }
 
     /**
-     * A ban that begins now.
+     * Creates a ban.
      *
-     * @throws IllegalArgumentException if the value is not of the kind, with what is wrong
+     * @throws IllegalArgumentException if the value is invalid for the kind
      */
     public static Ban of(
             Kind kind, String value, String reason, long sinceMillis, long untilMillis) {
@@ -88,7 +88,7 @@ public record Ban(
                 exempt && kind == Kind.USER);
     }
 
-    /** The same, lifted. */
+    /** A lifted copy. */
     public Ban lifted(long nowMillis) {
         return new Ban(
                 kind,
@@ -100,7 +100,7 @@ public record Ban(
                 exemptsAdmins);
     }
 
-    /** The same, begun late enough to be newer than that one. */
+    /** A copy that starts late enough to be newer than the other ban. */
     Ban supersede(@Nullable Ban other) {
         return other == null || isNewerThan(other)
                 ? this
@@ -118,7 +118,7 @@ public record Ban(
         return liftedMillis == 0 && nowMillis < untilMillis;
     }
 
-    /** True if it is for that client. */
+    /** True if it applies to that client. */
     public boolean isFor(String clientId, @Nullable String userName, SocketAddress address) {
         return switch (kind) {
             case CLIENT -> value.equals(clientId);
@@ -127,12 +127,12 @@ public record Ban(
         };
     }
 
-    /** By which it is known; there is one ban for each. */
+    /** Its unique key. */
     public String key() {
         return kind + ":" + value;
     }
 
-    /** Of two with one key the newer one counts, at all nodes. */
+    /** Of two bans with the same key, the newer one wins on all nodes. */
     boolean isNewerThan(@Nullable Ban other) {
         return other == null || changedMillis() > other.changedMillis();
     }
@@ -141,7 +141,7 @@ public record Ban(
         return Math.max(sinceMillis, liftedMillis);
     }
 
-    /** As nodes store and tell it. */
+    /** The format on disk and between nodes. */
     public byte[] toBytes() {
         FieldWriter fields =
                 new FieldWriter(USUAL_BYTES)
@@ -157,9 +157,9 @@ public record Ban(
     }
 
     /**
-     * What {@link #toBytes} gave.
+     * Reads what {@link #toBytes} wrote.
      *
-     * @throws IllegalArgumentException if a newer release wrote it, or it is damaged
+     * @throws IllegalArgumentException if a newer release wrote it, or it is corrupt
      */
     public static Ban parse(byte[] bytes) {
         FieldReader fields =
@@ -177,7 +177,7 @@ public record Ban(
                         fields.getLong(),
                         !fields.atEnd() && fields.getFlag());
         if (ban.kind == Kind.NETWORK) {
-            var _ = Network.parse(ban.value); // else no client could be compared with it
+            var _ = Network.parse(ban.value); // an invalid network would fail every check
         }
         return ban;
     }
@@ -196,7 +196,7 @@ public record Ban(
         }
     }
 
-    /** For quick look-ups: null unless it is for a single address. */
+    /** The address for fast lookups; null unless the ban is for a single address. */
     @Nullable InetAddress host() {
         return kind == Kind.NETWORK && value.indexOf('/') < 0 ? InetAddress.ofLiteral(value) : null;
     }

@@ -14,12 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Bans client ids that connect again and again within a short time: two devices that have one id
- * and take it from each other, or one that fails as soon as it is connected. Hears of those that
- * were let in only, so nobody gets a stranger banned.
+ * Bans client IDs that reconnect too often: two devices that share an ID, or one that fails right
+ * after connecting. Only accepted connections count, so nobody can get another client banned.
  *
- * <p>Watches the 10,000 clients that have connected last. When more than that connect in between,
- * as after a restart, a client is forgotten: nobody is banned then.
+ * <p>Tracks the 10,000 most recent clients. In a larger reconnect storm, as after a restart,
+ * clients are forgotten and nobody is banned.
  */
 @AnyThread
 public final class Flapping implements Consumer<String> {
@@ -36,7 +35,7 @@ public final class Flapping implements Consumer<String> {
     private final long banMillis;
     private final LongAdder banned = new LongAdder();
 
-    /** Until when each has used up what it may, if it had kept to that. */
+    /** The time until which each client has used up its allowance. */
     private final Map<String, Long> usedUntil =
             new LinkedHashMap<>(16, 0.75f, true) {
                 private static final long serialVersionUID = 1L;
@@ -48,10 +47,11 @@ public final class Flapping implements Consumer<String> {
             };
 
     /**
-     * So many connects within that time are free; 0 for all.
+     * Creates a detector that allows {@code connectsMax} connections within {@code withinMillis},
+     * or any number if that is 0.
      *
-     * @param clock the time of day, for bans
-     * @param monotonicMillis a clock that nobody sets, to count by
+     * @param clock the wall clock, for bans
+     * @param monotonicMillis a monotonic clock, for counting
      */
     public Flapping(
             Bans bans,
@@ -70,12 +70,12 @@ public final class Flapping implements Consumer<String> {
         this.banMillis = banMillis;
     }
 
-    /** How many were banned. */
+    /** The number of clients banned. */
     public long banned() {
         return banned.sum();
     }
 
-    /** A client was let in. Does not block; a ban comes a moment later. */
+    /** Counts an accepted connection. Does not block; a ban is added asynchronously. */
     @Override
     public void accept(String clientId) {
         if (connectsMax > 0 && clientId.length() <= ID_CHARS_MAX && isOneTooMany(clientId)) {
@@ -93,7 +93,7 @@ public final class Flapping implements Consumer<String> {
                 usedUntil.put(clientId, until);
                 return false;
             }
-            // Once the ban ends, or is lifted, it begins anew.
+            // Counting restarts when the ban ends or is lifted.
             usedUntil.remove(clientId);
             return true;
         }

@@ -31,6 +31,8 @@ public final class LocalShardDelivery implements ShardDelivery {
     private final Shards shards;
 
     /**
+     * Creates the delivery.
+     *
      * @param firstShardLoop the delivery loop of the first shard; the others follow
      */
     public LocalShardDelivery(int firstShardLoop, Shards shards) {

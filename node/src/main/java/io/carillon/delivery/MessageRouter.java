@@ -11,14 +11,14 @@ import io.carillon.topic.Match;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Hands publications to all that match, as connections use it. Never blocks. */
+/** Routes publications from connections to all matching subscribers. Never blocks. */
 @AnyThread
 public interface MessageRouter {
     /**
      * Routes a message.
      *
-     * @param receipt null at QoS 0: then nobody waits
-     * @return the outcome if it is known at once, or null if the receipt is told later
+     * @param receipt null at QoS 0
+     * @return the outcome if it is known immediately, or null if the receipt completes later
      */
     @Nullable PublishOutcome publish(
             Publication publication, Match match, @Nullable Receipt receipt);
@@ -36,9 +36,9 @@ public interface MessageRouter {
     }
 
     /**
-     * Gives a message of a shared subscription to another member, or drops it where there is none.
+     * Passes a message of a shared subscription to another member, or drops it if there is none.
      *
-     * @param leavingClientId who does not get it again
+     * @param leavingClientId the member to exclude
      */
     void redispatch(
             Publication publication,

@@ -24,7 +24,7 @@ public final class PublishReceipt extends Receipt.Forwarding {
         super(whole);
     }
 
-    /** Opens a share; {@link #done} must be called for it once. */
+    /** Adds a share, for which {@link #done} must be called once. */
     public Receipt share() {
         shares.incrementAndGet();
         return this;
@@ -35,7 +35,7 @@ public final class PublishReceipt extends Receipt.Forwarding {
         anyMatched = true;
     }
 
-    /** All shares are open. */
+    /** No more shares will be added. */
     public void seal() {
         close();
     }

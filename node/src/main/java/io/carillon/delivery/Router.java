@@ -79,11 +79,12 @@ public final class Router implements MessageRouter, ShardRouter {
     }
 
     /**
-     * Routes a publication whose match is known, unless it is retained: all that match get it
-     * [MQTT-4.5.0-1] [MQTT3-4.5.0-1].
+     * Routes a publication to all matching subscribers [MQTT-4.5.0-1] [MQTT3-4.5.0-1]. A retained
+     * publication is matched again.
      *
-     * @param receipt told once it is stored, on any thread; null at QoS 0
-     * @return the outcome if nothing must be stored: the receipt is not told then. Else null
+     * @param receipt completed on any thread once the message is stored; null at QoS 0
+     * @return the outcome if nothing must be stored, in which case the receipt is not completed;
+     *     else null
      */
     @Override
     public @Nullable PublishOutcome publish(
@@ -168,7 +169,7 @@ public final class Router implements MessageRouter, ShardRouter {
             PartitionChoice partitions,
             @Nullable Receipt receipt) {
         Topic topic = publication.message().topic();
-        // No other is retained [MQTT-3.3.1-8] [MQTT3-3.3.1-12].
+        // Only a message with the retain flag is retained [MQTT-3.3.1-8] [MQTT3-3.3.1-12].
         return publication.retain()
                 ? publishRetained(publication, selection, partitions, receipt)
                 : subscribers.deliver(
@@ -189,8 +190,8 @@ public final class Router implements MessageRouter, ShardRouter {
     }
 
     /**
-     * Matched once the shard has it: who subscribes meanwhile is among the matching, or finds it
-     * retained.
+     * Matches after the shard has the message, so a concurrent subscriber either matches or finds
+     * it retained.
      */
     private @Nullable PublishOutcome publishRetained(
             Publication publication,

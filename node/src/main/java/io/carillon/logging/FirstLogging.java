@@ -5,7 +5,7 @@ import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import io.carillon.config.node.LogConfig;
 
-/** Sets the log up before the configuration is read, in place of any file that Logback may find. */
+/** Sets up logging before the configuration is read, and overrides any file that Logback finds. */
 public final class FirstLogging extends ContextAwareBase implements Configurator {
 
     @Override

@@ -7,15 +7,15 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits lines of each kind to {@value #PER_SECOND_MAX} a second, so that a thousand clients with
- * one fault don't fill a disk. Kinds are texts in the code, so there are few; past {@value
- * #KINDS_MAX} they share one budget. Any thread.
+ * Limits each kind of log line to {@value #PER_SECOND_MAX} per second, so that many clients with
+ * the same error do not fill a disk. Kinds are string constants; beyond {@value #KINDS_MAX} kinds
+ * they share one budget. Any thread.
  */
 final class LineBudget {
     static final int PER_SECOND_MAX = 20;
     static final int KINDS_MAX = 1_024;
 
-    /** The answer to a line that is one too many. */
+    /** Returned for a line that exceeds the limit. */
     static final long REFUSED = -1;
 
     private record Kind(RateLimiter rate, AtomicLong suppressed) {}
@@ -27,7 +27,9 @@ final class LineBudget {
         this.nanos = nanos;
     }
 
-    /** How many lines of this kind were left out before this one, or {@link #REFUSED}. */
+    /**
+     * The number of lines of this kind that were suppressed before this one, or {@link #REFUSED}.
+     */
     long take(@Nullable String kind) {
         String name = String.valueOf(kind);
         Kind budget =

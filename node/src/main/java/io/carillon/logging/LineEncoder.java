@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import org.slf4j.event.KeyValuePair;
 
 /**
- * Writes an event as one line of text, with its stack trace below it, or as one line of JSON;
- * whatever the level, without secrets.
+ * Writes an event as a text line with its stack trace, or as a JSON line. Secrets are redacted at
+ * every level.
  */
 final class LineEncoder extends EncoderBase<ILoggingEvent> {
     private static final DateTimeFormatter TIME =
@@ -79,7 +79,7 @@ final class LineEncoder extends EncoderBase<ILoggingEvent> {
         Json.quote(value, line);
     }
 
-    /** What was added to the message by name, as the count of lines left out before it. */
+    /** The event's key-value pairs, such as the count of suppressed lines. */
     private static String values(ILoggingEvent event) {
         StringBuilder text = new StringBuilder();
         for (KeyValuePair pair : pairs(event)) {
@@ -99,8 +99,8 @@ final class LineEncoder extends EncoderBase<ILoggingEvent> {
     }
 
     /**
-     * What a client sends stands in messages: it must not be able to begin a line of its own, nor
-     * to command the terminal that shows it, which U+0080 to U+009F do as well as ESC.
+     * Messages contain text from clients, which must not forge a log line or control a terminal.
+     * U+0080 to U+009F can do that, like ESC.
      */
     private static String printable(String message) {
         for (int i = 0; i < message.length(); i++) {

@@ -9,10 +9,9 @@ import java.util.function.LongSupplier;
 import org.slf4j.event.KeyValuePair;
 
 /**
- * Lines that wait to be written by a thread of their own. Holds 8,192; when it is full, further
- * ones are left out and counted. Lines of one kind, that is of one message before its values are
- * put in, are limited to so many a second, unless they have a marker; how many were left out stands
- * in the next one.
+ * A queue of 8,192 lines that a separate thread writes. When it is full, lines are dropped and
+ * counted. Lines with the same format string are rate-limited unless they have a marker, and the
+ * next line reports how many were suppressed.
  */
 final class LineQueue extends AsyncAppender {
     private static final int LINES_MAX = 8_192;
@@ -38,7 +37,7 @@ final class LineQueue extends AsyncAppender {
 
     @Override
     protected void append(ILoggingEvent event) {
-        // Whoever asks for details wants all of them; an audit has to be complete.
+        // Debug output and the audit log must be complete.
         boolean limited =
                 event.getLevel().isGreaterOrEqual(Level.INFO) && event.getMarkerList() == null;
         long leftOut = limited ? budget.take(event.getMessage()) : 0;

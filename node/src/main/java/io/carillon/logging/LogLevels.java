@@ -11,16 +11,19 @@ import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
 /**
- * The log levels, which may be changed while the process runs. Any thread.
+ * The log levels, which can be changed at run time. Any thread.
  *
- * <p>Our loggers are named by parts of the broker, such as {@code io.carillon.net}, in text that
- * stays when a package or class gets another name.
+ * <p>Loggers are named after parts of the broker, such as {@code io.carillon.net}. The names are
+ * constants, so they survive the renaming of packages and classes.
  */
 public final class LogLevels {
     private static final String ROOT = org.slf4j.Logger.ROOT_LOGGER_NAME;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_$.]{1,200}");
 
-    /** The name of a class stands for the part that it was in: releases had a logger for each. */
+    /**
+     * A class name selects the part that contained it, because earlier releases had a logger per
+     * class.
+     */
     private static final Pattern CLASS = Pattern.compile("(io\\.carillon[a-z0-9.]*)\\.[A-Z].*");
 
     private static final List<String> LEVELS =
@@ -28,10 +31,10 @@ public final class LogLevels {
 
     private LogLevels() {}
 
-    /** The levels of all others, first, and of those that differ from their parent, by name. */
+    /** The root level, followed by the loggers that have their own level, sorted by name. */
     public static Map<String, String> all() {
         Map<String, String> levels = new LinkedHashMap<>();
-        for (Logger logger : context().getLoggerList()) { // by name, the root first
+        for (Logger logger : context().getLoggerList()) { // sorted by name, with the root first
             if (logger.getLevel() != null) {
                 levels.put(logger.getName(), logger.getLevel().toString());
             }
@@ -40,11 +43,11 @@ public final class LogLevels {
     }
 
     /**
-     * Sets the level of a part of the broker or a library, or of all that have none of their own.
+     * Sets the level of a part of the broker, of a library, or of the root.
      *
      * @param logger its name, or ROOT
-     * @param level from TRACE to OFF; empty to follow the parent
-     * @throws IllegalArgumentException if there can be no such logger or level
+     * @param level from TRACE to OFF; empty to inherit from the parent
+     * @throws IllegalArgumentException if the name or the level is invalid
      */
     public static void set(String logger, String level) {
         String wanted = level.toUpperCase(Locale.ROOT);

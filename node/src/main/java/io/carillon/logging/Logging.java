@@ -11,18 +11,18 @@ import org.slf4j.LoggerFactory;
 
 /** The log of this process. Any thread. */
 public final class Logging implements AutoCloseable {
-    /** Warn of what we want, or of what is tried again by itself. */
+    /** Loggers that warn only about intended behavior or automatic retries. */
     private static final List<String> WARN_OF_NOTHING =
             List.of(
-                    // Java's modules are closed to it, which costs nothing that could be measured.
+                    // The JDK's modules are closed to Hazelcast, which has no measurable cost.
                     "com.hazelcast.instance.impl.HazelcastInstanceFactory",
                     "com.hazelcast.spi.impl.operationexecutor.slowoperationdetector"
                             + ".SlowOperationDetector",
-                    // Our own interceptor says why a node is not let in.
+                    // Our interceptor logs why a node is rejected.
                     "com.hazelcast.internal.server.tcp.TcpServerAcceptor",
-                    // A node that stops leaves at once.
+                    // A stopping node leaves immediately.
                     "com.hazelcast.instance.impl.Node",
-                    // A node that is gone: our links and our membership say so, in a line each.
+                    // Our links and membership already log the loss of a node.
                     "com.hazelcast.internal.cluster.ClusterService",
                     "com.hazelcast.internal.cluster.impl.ClusterHeartbeatManager",
                     "com.hazelcast.internal.cluster.impl.MembershipManager",
@@ -31,7 +31,7 @@ public final class Logging implements AutoCloseable {
                     "com.hazelcast.spi.impl.operationservice.OperationService",
                     "com.hazelcast.spi.impl.operationservice.impl.InvokeOnPartitions",
                     "com.hazelcast.spi.impl.operationservice.impl.OutboundResponseHandler",
-                    // A member came or went while listeners were registered at all members.
+                    // A member joined or left while listeners were being registered.
                     "com.hazelcast.spi.impl.eventservice.impl.operations.RegistrationOperation");
 
     private final LoggerContext context;
@@ -44,7 +44,7 @@ public final class Logging implements AutoCloseable {
         this.process = process;
     }
 
-    /** Sets the log up as configured; what was set up before is replaced. */
+    /** Configures logging, and replaces the previous configuration. */
     public static Logging start(LogConfig config) {
         return start((LoggerContext) LoggerFactory.getILoggerFactory(), config);
     }
@@ -73,18 +73,18 @@ public final class Logging implements AutoCloseable {
                     case TRACE -> Level.TRACE;
                 };
         var root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
-        // The details of libraries would bury our own.
+        // Debug output from libraries would bury our own.
         root.setLevel(atLeast(Level.INFO, level));
-        // What these say of a node that comes, goes or is slow, we say in our own words.
+        // We log joining, leaving and slow nodes ourselves.
         Level hazelcast = level.isGreaterOrEqual(Level.INFO) ? Level.WARN : Level.INFO;
         context.getLogger("com.hazelcast").setLevel(atLeast(hazelcast, level));
         context.getLogger("io.microraft").setLevel(Level.ERROR);
         // An authentication source reports its own outage, once.
         context.getLogger("com.zaxxer.hikari").setLevel(Level.ERROR);
-        // A sink says once why its target does not answer; Kafka's clients would at each try.
+        // A sink logs once why its target is unreachable; Kafka's clients would log each attempt.
         context.getLogger("org.apache.kafka")
                 .setLevel(level.isGreaterOrEqual(Level.INFO) ? Level.OFF : Level.WARN);
-        // The other had taken over already.
+        // The other node was already the leader.
         context.getLogger("io.microraft.impl.task.TransferLeadershipTask").setLevel(Level.OFF);
         WARN_OF_NOTHING.forEach(logger -> context.getLogger(logger).setLevel(Level.ERROR));
         GrpcLog.omitClosedStreams();
@@ -98,17 +98,17 @@ public final class Logging implements AutoCloseable {
         return level.isGreaterOrEqual(least) ? level : least;
     }
 
-    /** Writes what the process says of itself; also after the log has ended. */
+    /** Prints the process's status lines, also after logging has stopped. */
     public ProcessLines process() {
         return process;
     }
 
-    /** Lines that were left out because the reader of standard output is too slow. */
+    /** The number of lines dropped because standard output is read too slowly. */
     public long lost() {
         return queue.lost();
     }
 
-    /** Writes what waits, then ends the log. May block for a second. */
+    /** Flushes and stops logging. May block for a second. */
     @Override
     public void close() {
         context.stop();

@@ -9,9 +9,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints the process's own lines, such as that it is ready: at once and whatever the level of the
- * log. In text it stands by itself, for whoever waits for it; in JSON it is a line like all others.
- * Any thread.
+ * Prints the process's status lines, such as the ready line, immediately and at any log level. In
+ * text format they have no prefix, so scripts can wait for them; in JSON they look like other
+ * lines. Any thread.
  */
 public final class ProcessLines {
     private final LogConfig.Format format;
@@ -34,7 +34,7 @@ public final class ProcessLines {
         write(err, Level.ERROR, text, null);
     }
 
-    /** The same, with a stack trace. */
+    /** Writes to standard error, with a stack trace. */
     public void fail(String text, Throwable cause) {
         write(err, Level.ERROR, text, cause);
     }

@@ -6,14 +6,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Takes secrets out of what is logged. At their lower levels libraries tell what they send and
- * receive: the headers of gRPC and HTTP with their tokens, and frames byte by byte, in which
- * passwords are. Clients decide on parts of many lines, so each pattern takes time in proportion to
- * the line.
+ * Removes secrets from log lines. At debug levels, libraries log their traffic: gRPC and HTTP
+ * headers with tokens, and raw frames with passwords. Clients control parts of many lines, so each
+ * pattern runs in linear time.
  */
 final class Redaction {
 
-    /** Each keeps its first group. */
+    /** The first group of each pattern is kept. */
     private static final List<Pattern> SECRETS =
             List.of(
                     // Headers, as `name: value` and `name=value`.
@@ -22,12 +21,12 @@ final class Redaction {
                                     + "|x-[a-z0-9-]{0,32}?(?:key|token|secret))\\s*+[:=]\\s*+)"
                                     + "[^,\\]\\r\\n]++"),
                     Pattern.compile("(?i)\\b((?:bearer|basic) +)[\\w.~+/=-]{16,}+"),
-                    // Tokens by their form: ours for this host, and JWT.
+                    // Tokens by their format: our local token, and JWT.
                     Pattern.compile("(\\bcarillon-local-)[\\w-]++"),
                     Pattern.compile("()(?<![\\w-])eyJ[\\w-]++\\.[\\w-]++\\.[\\w-]*+"),
                     // Frames of HTTP/2.
                     Pattern.compile("(\\bbytes=)\\p{XDigit}++"),
-                    // Settings and queries, and the same in JSON.
+                    // Settings and query parameters, also in JSON.
                     Pattern.compile(
                             "(?i)((?:password|passwd|secret|credentials?|access_token)=)"
                                     + "[^\\s,;&)}\\]]++"),
@@ -41,7 +40,7 @@ final class Redaction {
 
     private Redaction() {}
 
-    /** The text with a mask in place of each secret. */
+    /** The text with each secret masked. */
     static String of(String text) {
         String clean = Masking.urlsIn(text);
         for (Pattern each : SECRETS) {

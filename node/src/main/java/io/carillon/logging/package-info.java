@@ -1,6 +1,6 @@
 /**
- * The log: text or JSON lines on standard output, through a bounded queue so that no loop waits for
- * whoever reads them, and with a bound on lines of one kind. Set up in code; no file is looked for.
+ * Logging: text or JSON lines on standard output. A bounded queue keeps event loops from blocking,
+ * and each kind of line is rate-limited. It is configured in code, not by a file.
  */
 @NullMarked
 package io.carillon.logging;

@@ -1,4 +1,7 @@
 package io.carillon.record;
 
-/** The publisher of a stored message: whether it still may decides whether others get it. */
+/**
+ * The publisher of a stored message, which is delivered only while the publisher is still
+ * authorized.
+ */
 public record Author(String clientId, Principal principal) {}

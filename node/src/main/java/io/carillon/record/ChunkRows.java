@@ -14,8 +14,8 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The format on disk of queues: chunks, the blocks of messages that they share, and how far a
- * session is. A message with the topic of the one before it does not repeat it.
+ * The storage format of queues: chunks, the message blocks that they share, and a session's
+ * progress. Consecutive messages with the same topic store it once.
  */
 public final class ChunkRows {
     private static final int RETAIN = 4;
@@ -78,7 +78,7 @@ public final class ChunkRows {
         return inside.topic();
     }
 
-    /** What stands before the entries. */
+    /** Decodes only the header. */
     public static ChunkHead decodeHead(byte[] value) {
         return head(RowFormat.open(value));
     }
@@ -119,9 +119,9 @@ public final class ChunkRows {
     }
 
     /**
-     * The entries of a chunk.
+     * Decodes the entries of a chunk.
      *
-     * @param blocks gives the messages of a block by its number
+     * @param blocks loads the messages of a block by its number
      */
     public static List<Queued> decode(
             long firstSeq, byte[] value, LongFunction<List<Message>> blocks) {
@@ -233,7 +233,7 @@ public final class ChunkRows {
                 row.atEnd() ? null : ExpiryMark.from(row));
     }
 
-    /** Pairs of places, upwards: none can be in two of them. */
+    /** Ascending, disjoint ranges, as pairs of queue positions. */
     private static long[] ranges(FieldReader row) {
         long[] places = new long[row.getCount()];
         long least = 0;

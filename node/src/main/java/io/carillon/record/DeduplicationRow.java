@@ -1,9 +1,9 @@
 package io.carillon.record;
 
 /**
- * A shard's record of an exactly-once publisher.
+ * A shard's deduplication state for an exactly-once publisher.
  *
- * @param taken the numbers of its messages that are here
- * @param atMillis when the last came, in milliseconds since the epoch
+ * @param taken the sequence numbers of the accepted messages
+ * @param atMillis when the last one arrived, in milliseconds since the epoch
  */
 public record DeduplicationRow(TakenNumbers taken, long atMillis) {}

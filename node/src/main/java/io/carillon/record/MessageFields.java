@@ -8,9 +8,9 @@ import io.carillon.mqtt.packet.Topic;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** A message as fields. One with the topic of the one before it does not repeat that. */
+/** Encodes a message as fields. The topic is omitted if it equals that of the previous message. */
 public final class MessageFields {
-    /** The longest time that MQTT can say, in its four bytes. */
+    /** The longest interval that MQTT can encode in four bytes. */
     public static final long SECONDS_MAX = 0xFFFF_FFFFL;
 
     private MessageFields() {}
@@ -18,12 +18,12 @@ public final class MessageFields {
     /**
      * Writes a message.
      *
-     * @param before the topic of the message before, or null
+     * @param before the topic of the previous message, or null
      */
     public static void put(FieldWriter out, Message message, @Nullable Topic before) {
         out.putNumber(message.expiresAtMillis() == Message.NEVER ? 0 : message.expiresAtMillis());
         if (before != null && before.equals(message.topic())) {
-            out.putNumber(0); // no topic is empty
+            out.putNumber(0); // unambiguous, because a topic is never empty
         } else {
             out.putBytes(message.topic().utf8());
         }
@@ -50,7 +50,7 @@ public final class MessageFields {
         return named;
     }
 
-    /** The topic of these bytes. What is no UTF-8 in them becomes U+FFFD, and text again. */
+    /** Decodes a topic, and replaces invalid UTF-8 with U+FFFD. */
     static Topic topic(byte[] utf8) {
         String name = new String(utf8, StandardCharsets.UTF_8);
         return name.indexOf('\uFFFD') < 0 ? Topic.of(name, utf8) : Topic.of(name);

@@ -7,10 +7,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's proven identity: access rules are about it.
+ * A client's authenticated identity, to which access rules apply.
  *
- * @param userName null for an anonymous one
- * @param groups that the user is in, as the proof said
+ * @param userName null for an anonymous client
+ * @param groups the user's groups, as reported by authentication
  */
 public record Principal(@Nullable String userName, Set<String> groups) {
     public static final Principal ANONYMOUS = new Principal(null, Set.of());
@@ -41,7 +41,7 @@ public record Principal(@Nullable String userName, Set<String> groups) {
         groups.stream().sorted().forEach(out::putText);
     }
 
-    /** What {@link #putTo} wrote. */
+    /** Reads what {@link #putTo} wrote. */
     public static Principal from(FieldReader in) {
         return of(in.getOptionalText(), getGroups(in));
     }

@@ -3,12 +3,11 @@ package io.carillon.record;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session's progress in its queue, beside the chunks that are stored.
+ * A session's progress in its queue, stored beside the chunks.
  *
- * @param head all places below are done with
- * @param doneBeyond places above that are done with too: the first of each range, and the one
- *     behind its last, upwards
- * @param released places whose message the subscriber has (PUBREC), as ranges
+ * @param head all positions below it are completed
+ * @param doneBeyond completed positions above the head, as ascending ranges with an exclusive end
+ * @param released positions for which the subscriber sent PUBREC, as ranges
  */
 public record QueueState(
         long head,

@@ -27,8 +27,8 @@ public record Queued(
     public static final int PACKET_IDS = 65_535;
 
     /**
-     * The packet identifier of this place, 1 to 65,535. It needs no record of its own: a message is
-     * sent under the same identifier before and after a crash [MQTT-4.4.0-1].
+     * The packet identifier for this position, 1 to 65,535. It is derived, so a message keeps its
+     * identifier across a crash without storing it [MQTT-4.4.0-1].
      */
     public int packetId() {
         return packetIdAt(seq);
@@ -38,17 +38,17 @@ public record Queued(
         return 1 + (int) (seq % PACKET_IDS);
     }
 
-    /** True once the subscriber answered PUBREC: PUBREL is what is left to send. */
+    /** True once the subscriber has sent PUBREC, so that only PUBREL remains. */
     public boolean released() {
         return message == null;
     }
 
-    /** Bytes that it counts for against the queue's limit. */
+    /** Its size for the queue's limit. */
     public int bytes() {
         return message == null ? 0 : message.bytes();
     }
 
-    /** The same place, once the subscriber has the message. */
+    /** The same entry after PUBREC, without its message. */
     public Queued release() {
         return new Queued(
                 seq, qos, retain, subscriptionIdentifiers, sharedFilter, null, bytesBefore);

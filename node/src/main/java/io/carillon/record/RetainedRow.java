@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The retained message of a topic, with the QoS at which it was published.
  *
- * @param author who published it; null for the broker and its operators
+ * @param author the publisher; null for the broker and operators
  */
 public record RetainedRow(Message message, QoS qos, @Nullable Author author) {
 

@@ -7,9 +7,9 @@ import io.carillon.storage.StorageException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The header of each row: with the version of its format. */
+/** The header of every row, which holds the format version. */
 public final class RowFormat {
-    /** The one that this release writes; it reads all up to it. */
+    /** The version that this release writes. It also reads all earlier ones. */
     private static final int VERSION = 1;
 
     private RowFormat() {}
@@ -19,9 +19,9 @@ public final class RowFormat {
     }
 
     /**
-     * The fields of a row.
+     * Opens a row for reading.
      *
-     * @throws StorageException if it is of a newer release
+     * @throws StorageException if a newer release wrote it
      */
     static FieldReader open(byte[] row) {
         FieldReader fields = new FieldReader(row, RowFormat::damaged);
@@ -39,9 +39,9 @@ public final class RowFormat {
     }
 
     /**
-     * What the fields of a row say.
+     * Decodes a row.
      *
-     * @throws StorageException if it is of a newer release, or can't be what this one writes
+     * @throws StorageException if a newer release wrote it, or it is corrupt
      */
     public static <T> T read(byte[] row, Function<FieldReader, T> reading) {
         try {

@@ -13,7 +13,7 @@ import io.carillon.mqtt.packet.Will;
 import java.util.List;
 import java.util.Set;
 
-/** The format on disk of every row: what stands behind a key. Each starts with its version. */
+/** The storage format of row values. Each starts with its version. */
 public final class Rows {
     private static final int RETAIN = 4;
     private static final int AUTHOR = 4;
@@ -26,7 +26,7 @@ public final class Rows {
     private static final int ACCESS = 4;
     private static final int STREAM_HISTORY = 8;
 
-    /** What an author usually takes beside its client id. */
+    /** The typical size of an author without its client ID. */
     private static final int AUTHOR_BYTES = 24;
 
     private Rows() {}
@@ -205,7 +205,7 @@ public final class Rows {
                 null);
     }
 
-    /** A number on its own. */
+    /** A row with a single number. */
     public static byte[] encodeNumber(long number) {
         FieldWriter row = RowFormat.begin(10);
         row.putNumber(number);

@@ -51,7 +51,7 @@ public record SessionRow(
     /** A later connection has sent a copy, so only shards may still need it. */
     public static final long RELAYED = 4;
 
-    /** A row with its will, as it is written. */
+    /** A row that includes its will, as it is written to the store. */
     public SessionRow(
             long session,
             String clientId,
@@ -80,7 +80,7 @@ public record SessionRow(
                 null);
     }
 
-    /** Whose it is; null for an anonymous client. */
+    /** The owner; null for an anonymous client. */
     public @Nullable String userName() {
         return principal.userName();
     }
@@ -90,7 +90,7 @@ public record SessionRow(
         return detachedAtMillis == 0;
     }
 
-    /** When the session ends unless its client comes back, or {@link Long#MAX_VALUE}. */
+    /** When the session expires unless its client reconnects, or {@link Long#MAX_VALUE}. */
     public long expiresAtMillis() {
         if (live() || expirySeconds >= ConnectProperties.NEVER_EXPIRES) {
             return Long.MAX_VALUE;
@@ -98,12 +98,12 @@ public record SessionRow(
         return detachedAtMillis + expirySeconds * 1000;
     }
 
-    /** True if there is a will, wherever it is. */
+    /** True if there is a will, in memory or in the store. */
     public boolean hasWill() {
         return will != null || storedWill != null;
     }
 
-    /** How long after the loss of the connection the will is published. */
+    /** The time from the connection loss until the will is published. */
     public long willDelaySeconds() {
         if (will != null) {
             return will.delaySeconds();
@@ -111,7 +111,7 @@ public record SessionRow(
         return storedWill == null ? 0 : storedWill.delaySeconds();
     }
 
-    /** What the will takes; 0 if there is none. */
+    /** The size of the will; 0 if there is none. */
     public int willBytes() {
         if (will != null) {
             return will.message().bytes();
@@ -119,28 +119,28 @@ public record SessionRow(
         return storedWill == null ? 0 : storedWill.bytes();
     }
 
-    /** When the will is published unless the client comes back, or {@link Long#MAX_VALUE}. */
+    /** When the will is published unless the client reconnects, or {@link Long#MAX_VALUE}. */
     public long willAtMillis() {
         if (!hasWill() || live()) {
             return Long.MAX_VALUE;
         }
         if (willDelaySeconds() == 0) {
-            return 0; // at once, whatever the time is: the clock may have just been set back
+            return 0; // immediately, even if the clock has just been set back
         }
-        // [MQTT-3.1.3-9]: the session's end is the latest moment for the will.
+        // [MQTT-3.1.3-9]: the will is published at the latest when the session ends.
         return Math.min(detachedAtMillis + willDelaySeconds() * 1000, expiresAtMillis());
     }
 
     /**
-     * True if nobody is connected and the session's time is up.
+     * True if the session is offline and has expired.
      *
-     * @param hasPassed whether a time has passed for sure
+     * @param hasPassed whether a time has certainly passed
      */
     public boolean isOver(LongPredicate hasPassed) {
         return !live() && (expirySeconds == 0 || hasPassed.test(expiresAtMillis()));
     }
 
-    /** A row for the will alone, which is due. */
+    /** A row with only the will, which is due. */
     public SessionRow willOnly(long number) {
         return new SessionRow(
                 number,
@@ -151,7 +151,7 @@ public record SessionRow(
                 attachment,
                 caller,
                 opened,
-                Math.max(CLOSING, detachedAtMillis), // no connection has it any more
+                Math.max(CLOSING, detachedAtMillis), // it belongs to no connection
                 will,
                 0,
                 0,
@@ -193,14 +193,14 @@ public record SessionRow(
         return with(principal, seconds, detachedAtMillis, will, sentSeq, storedWill);
     }
 
-    /** The same, once only the store has the will. */
+    /** A copy whose will is only in the store. */
     public SessionRow leavingWill() {
         return will == null
                 ? this
                 : withWill(null, new StoredWill(willDelaySeconds(), willBytes()));
     }
 
-    /** The same with the will that the store has. */
+    /** A copy with the will that was loaded from the store. */
     public SessionRow withWill(Will stored) {
         return withWill(stored, null);
     }
@@ -209,7 +209,7 @@ public record SessionRow(
         return with(principal, expirySeconds, detachedAtMillis, here, sentSeq, there);
     }
 
-    /** The same session and attachment. */
+    /** A copy for the same session and attachment. */
     private SessionRow with(
             Principal owner,
             long seconds,

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 public sealed interface ShardRecord {
 
     /**
-     * The session row is as given from now on.
+     * Creates or replaces a session row.
      *
-     * @param opened true if the session is new: its number is taken from here on
+     * @param opened true if the session is new, which reserves its number
      */
     record SessionSaved(SessionRow row, boolean opened) implements ShardRecord {
         public SessionSaved {
@@ -33,9 +33,7 @@ public sealed interface ShardRecord {
 
     record SubscriptionSaved(long session, SubscriptionRow row) implements ShardRecord {}
 
-    /**
-     * @param filter the text of the filter
-     */
+    /** A subscription is removed; {@code filter} is the filter's text. */
     record SubscriptionRemoved(long session, String filter) implements ShardRecord {}
 
     /**
@@ -59,35 +57,35 @@ public sealed interface ShardRecord {
             implements ShardRecord {}
 
     /**
-     * A session is done with entries.
+     * A session has completed entries.
      *
-     * @param removed the first places of the chunks of which all entries are done with
+     * @param removed the first positions of the chunks whose entries are all completed
      */
     record Advance(long session, QueueState state, long[] removed) {}
 
     /**
-     * A stored block of messages.
+     * The reference count of a stored message block.
      *
-     * @param left how many chunks refer to it still; with 0 it goes
+     * @param left how many chunks still refer to it; at 0 it is deleted
      */
     record References(long block, int left) {}
 
     /**
-     * Messages of an exactly-once publisher were taken.
+     * Messages of an exactly-once publisher were accepted.
      *
-     * @param via the shared subscription that brought them here, the mark of retained messages, or
+     * @param via the shared subscription that delivered them, the marker for retained messages, or
      *     null
-     * @param taken all that is here by now
+     * @param taken all sequence numbers accepted so far
      */
     record Received(long session, @Nullable String via, TakenNumbers taken) {}
 
-    /** The shard's record of an exactly-once publisher is too old to be asked for. */
+    /** The deduplication state of an exactly-once publisher has expired. */
     record OriginForgotten(long session, @Nullable String via) implements ShardRecord {}
 
-    /** A QoS 2 PUBLISH of the session's client was taken. */
+    /** A QoS 2 PUBLISH from the session's client was accepted. */
     record InboundReceived(long session, int packetId, InboundRow row) implements ShardRecord {}
 
-    /** The client let the packet identifier go (PUBREL). */
+    /** The client released the packet identifier (PUBREL). */
     record InboundCompleted(long session, int packetId) implements ShardRecord {}
 
     /** A refusal replaces the open exchange of a packet identifier. */
@@ -97,17 +95,19 @@ public sealed interface ShardRecord {
     record RefusalForgotten(long session, int packetId) implements ShardRecord {}
 
     /**
-     * A turn's changes of the shard's retained messages, each topic once.
+     * The changes to the shard's retained messages in one loop turn, one per topic.
      *
-     * @param totals the shard's retained messages after them
-     * @param origins what publishers call the messages
+     * @param totals the totals after the changes
+     * @param origins the publishers' sequence numbers
      */
     record RetainedChanged(List<RetainedChange> changes, Totals totals, Heard origins)
             implements ShardRecord {}
 
     /**
-     * @param row the topic's retained message from now on, or null if it has none
-     * @param replacedExpiry that of the message that is stored, or {@link Message#NEVER}
+     * The change of one topic.
+     *
+     * @param row the new retained message, or null if it is deleted
+     * @param replacedExpiry the expiry of the stored message, or {@link Message#NEVER}
      */
     record RetainedChange(Topic topic, @Nullable RetainedRow row, long replacedExpiry) {}
 
@@ -136,11 +136,11 @@ public sealed interface ShardRecord {
         }
     }
 
-    /** What several parts of the shard have gathered in one turn. */
+    /** The records of one loop turn, committed together. */
     record Combined(List<ShardRecord> records) implements ShardRecord {}
 
     /**
-     * The numbers that were heard of publishers.
+     * The sequence numbers received from publishers.
      *
      * @param atMillis when, in milliseconds since the epoch
      */

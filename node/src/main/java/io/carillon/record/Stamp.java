@@ -22,7 +22,7 @@ public record Stamp(
     private static final byte[] HEAD = {0x26, 0, 5, '$', 's', 'i', 'n', 'k'};
     private static final int VALUE_AT = HEAD.length + Short.BYTES;
 
-    /** So that both names fit into a property. */
+    /** Short enough that both names fit into a property. */
     private static final int NAME_CHARACTERS_MAX = 8_000;
 
     public Stamp(long millis, @Nullable String client, @Nullable String user) {
@@ -38,7 +38,9 @@ public record Stamp(
                         .on(removeFrom(message));
     }
 
-    /** The sink's copy of a message. It does not expire: what was acknowledged is passed on. */
+    /**
+     * The sink's copy of a message. It does not expire, so every acknowledged message is forwarded.
+     */
     public Message on(Message message) {
         String id = shortened(client);
         String source = origin == null ? "" : "@" + origin.encode();
@@ -77,7 +79,7 @@ public record Stamp(
         return name == null ? "" : name.substring(0, Math.min(name.length(), NAME_CHARACTERS_MAX));
     }
 
-    /** The stamp of a queued message; null if it has none, as those of earlier releases. */
+    /** The stamp of a queued message; null if it has none, as in earlier releases. */
     public static @Nullable Stamp of(Message message) {
         int end = end(message);
         if (end == 0) {
@@ -105,13 +107,13 @@ public record Stamp(
                 message.topic(), message.payload(), without(message), message.expiresAtMillis());
     }
 
-    /** The properties that a queued message was published with. */
+    /** The original properties of a queued message. */
     public static MessageProperties without(Message message) {
         byte[] all = message.properties().encoded();
         return MessageProperties.ofChecked(Arrays.copyOfRange(all, end(message), all.length));
     }
 
-    /** Where the stamp ends among the properties; 0 if there is none. */
+    /** The offset after the stamp in the properties; 0 if there is no stamp. */
     private static int end(Message message) {
         byte[] all = message.properties().encoded();
         boolean has =

@@ -1,9 +1,9 @@
 package io.carillon.record;
 
 /**
- * The summary of a will that only the store has.
+ * The summary of a will that is only in the store.
  *
- * @param delaySeconds how long after the loss of the connection it is published
- * @param bytes its topic, payload and properties
+ * @param delaySeconds the time from the connection loss until it is published
+ * @param bytes the size of its topic, payload and properties
  */
 public record StoredWill(long delaySeconds, int bytes) {}

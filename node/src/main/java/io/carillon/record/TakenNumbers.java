@@ -1,29 +1,28 @@
 package io.carillon.record;
 
 /**
- * The sequence numbers of a source that were taken: all up to the newest, but for some of those
- * just below it. What is further below counts as taken. Immutable.
+ * The accepted sequence numbers of a source: all up to the newest, except for gaps among the 64
+ * below it. Older numbers count as accepted. Immutable.
  *
- * @param newest 0 if none was
- * @param missing of the 64 numbers below the newest those that were not taken, one bit each, the
- *     nearest in the lowest
+ * @param newest 0 if there is none
+ * @param missing one bit for each gap; the lowest bit is the number next to the newest
  */
 public record TakenNumbers(long newest, long missing) {
     public static final TakenNumbers NONE = new TakenNumbers(0, 0);
 
-    /** True if the number was taken, as far as is known. */
+    /** True if the number counts as accepted. */
     public boolean has(long number) {
         long behind = newest - number;
         return behind >= 0
                 && (behind == 0 || behind > Long.SIZE || (missing >>> behind - 1 & 1) == 0);
     }
 
-    /** These and all up to a number: of a source whose numbers come in their order. */
+    /** Adds all numbers up to this one, for a source whose numbers arrive in order. */
     public TakenNumbers upTo(long number) {
         return number > newest ? new TakenNumbers(number, 0) : this;
     }
 
-    /** These and a number: of a source that others have some numbers of, and any later. */
+    /** Adds one number, for a source whose other numbers may go elsewhere or arrive later. */
     public TakenNumbers with(long number) {
         long ahead = number - newest;
         if (ahead <= 0) {

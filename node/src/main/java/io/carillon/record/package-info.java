@@ -1,7 +1,7 @@
 /**
- * What a shard stores: one sealed family of records, each a complete state change, and the rows
- * that they write. All times, numbers and identifiers are decided before a record is made, so
- * applying it is the same plain write everywhere.
+ * What a shard stores: the sealed interface of records, each a complete state change, and the rows
+ * that they write. A record contains all its times, numbers and identifiers, so applying it is
+ * deterministic on every replica.
  */
 @NullMarked
 package io.carillon.record;

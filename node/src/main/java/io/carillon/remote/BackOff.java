@@ -3,8 +3,8 @@ package io.carillon.remote;
 import java.util.random.RandomGenerator;
 
 /**
- * The delay before the next try: twice as long each time, from a second up to a limit, of which a
- * random half is left out, so that many don't come back at the same moment.
+ * Exponential backoff from one second up to a limit. Jitter removes up to half of each delay, so
+ * that retries do not coincide.
  */
 public final class BackOff {
     private static final long FIRST_MILLIS = 1_000;
@@ -18,14 +18,14 @@ public final class BackOff {
         this.random = random;
     }
 
-    /** The time until the next try. */
+    /** The delay before the next attempt. */
     public long next() {
         long most = Math.min(nextMillis, millisMax);
         nextMillis = Math.min(most * 2, millisMax);
         return most / 2 + random.nextLong(most / 2 + 1);
     }
 
-    /** It went well: the next wait is the shortest again. */
+    /** Returns to the shortest delay after a success. */
     public void reset() {
         nextMillis = FIRST_MILLIS;
     }

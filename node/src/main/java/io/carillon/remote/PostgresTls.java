@@ -9,8 +9,8 @@ import java.util.Properties;
 import org.postgresql.ssl.WrappedFactory;
 
 /**
- * TLS of the JDBC driver from PEM files, as everywhere else in the configuration. The driver makes
- * it by its name, and hands it texts only.
+ * Gives the JDBC driver TLS from PEM files, like the rest of the configuration. The driver
+ * instantiates this class by name and passes only strings.
  */
 public final class PostgresTls extends WrappedFactory {
     private static final String CA = "carillon.ca";

@@ -28,7 +28,7 @@ public final class PostgresUrl {
             settings.setProperty(
                     "hostRecheckSeconds", "0"); // cached roles are wrong after a failover
         }
-        settings.setProperty("logServerErrorDetail", "false"); // it would quote the rows
+        settings.setProperty("logServerErrorDetail", "false"); // error details would quote the rows
         if (at >= 0) {
             settings.setProperty(
                     "user",

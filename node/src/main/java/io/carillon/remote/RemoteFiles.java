@@ -13,11 +13,11 @@ import java.security.GeneralSecurityException;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
-/** Reads the files of a connection to another server. Blocks on the disk. */
+/** Reads the files that a connection to another server needs. Blocks on the disk. */
 public final class RemoteFiles {
     private RemoteFiles() {}
 
-    /** What a password file holds, without the end of its line. */
+    /** The content of a password file, without the line ending. */
     public static byte[] secret(Path file) throws IOException {
         try {
             return TextFile.secret(Files.readAllBytes(file));
@@ -28,7 +28,7 @@ public final class RemoteFiles {
         }
     }
 
-    /** The certificate by which this broker proves itself, if it has one. */
+    /** The broker's client certificate, if one is configured. */
     public static Optional<TlsIdentity> identity(RemoteTlsConfig tls) throws IOException {
         if (tls.certificate().isEmpty() || tls.privateKey().isEmpty()) {
             return Optional.empty();
@@ -38,7 +38,7 @@ public final class RemoteFiles {
                         tls.certificate().get(), tls.privateKey().get(), tls.privateKeyPassword()));
     }
 
-    /** For clients that use Java's own TLS; they verify the host themselves. */
+    /** For clients that use the JDK's TLS. They verify the hostname themselves. */
     public static SSLContext context(RemoteTlsConfig tls) throws IOException {
         Optional<TlsIdentity> own = identity(tls);
         try {

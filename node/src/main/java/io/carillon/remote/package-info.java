@@ -1,4 +1,4 @@
-/** What bridges and sinks share to reach another server: secrets, TLS, and pauses between tries. */
+/** What bridges and sinks share to connect to another server: secrets, TLS and backoff. */
 @NullMarked
 package io.carillon.remote;
 

@@ -5,8 +5,7 @@ import java.nio.ByteBuffer;
 
 /**
  * The keys of retained messages: the shard, then the topic with U+0000 in place of each slash. That
- * byte stands in no topic and is lower than any other, so the keys of a level's children follow it
- * directly.
+ * byte occurs in no topic and sorts first, so the keys of a level's children follow it directly.
  */
 final class RetainedKeys {
     static final int PREFIX = 2;
@@ -25,7 +24,7 @@ final class RetainedKeys {
         return key;
     }
 
-    /** The key of an expiry: the shard, when, the topic as it is. */
+    /** The key in the expiry index: shard, time and unmodified topic. */
     static byte[] expiry(int shard, long atMillis, Topic topic) {
         byte[] name = topic.utf8();
         return ByteBuffer.allocate(PREFIX + 8 + name.length)

@@ -24,14 +24,14 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The retained messages of one shard, which no session has a part in [MQTT3-3.1.2-7]. Reads the
- * store, and makes the records that change it; on the shard's loop.
+ * The retained messages of one shard, which belong to no session [MQTT3-3.1.2-7]. Reads the store
+ * and creates the records that change it. Runs on the shard's loop.
  */
 public final class RetainedMessages {
     /** Shard, topic → retained row. */
     public static final Space SPACE = new Space("retained");
 
-    /** Shard, expiry, topic → nothing: what expires next stands first. */
+    /** Shard, expiry, topic → nothing. Sorted by expiry. */
     public static final Space EXPIRIES = new Space("retained-expiries");
 
     /** Shard → number and bytes. */
@@ -39,7 +39,7 @@ public final class RetainedMessages {
 
     private static final byte[] NOTHING = {};
 
-    /** In place of the size of a message that expires: its row has to be read. */
+    /** Cached instead of the size of an expiring message, whose row must be read. */
     private static final int EXPIRING = 0;
 
     private static final int SEEKS_MAX = 20_000;
@@ -55,12 +55,12 @@ public final class RetainedMessages {
     /** No message expires earlier: the index has only tombstones before this time. */
     private long firstExpiryMillis;
 
-    /** What was changed since all was last made readable. */
+    /** The changes that may not be readable from the store yet. */
     private final Map<Topic, Recent> changed = new HashMap<>();
 
     private long changedBytes;
 
-    /** Those of them that no record has yet. */
+    /** The changes that are not in a record yet. */
     private final List<Recent> untaken = new ArrayList<>();
 
     private static final class Recent {
@@ -69,7 +69,7 @@ public final class RetainedMessages {
         /** Null if the topic was cleared. */
         @Nullable RetainedRow row;
 
-        /** The expiry that the records so far have scheduled for the topic. */
+        /** The topic's expiry according to the records so far. */
         long recordedExpiry;
 
         boolean isTaken = true;
@@ -80,7 +80,7 @@ public final class RetainedMessages {
         }
     }
 
-    /** Of a stored message, what replacing it needs. */
+    /** What is needed to replace a stored message. */
     private record Replaced(int bytes, long expiry) {
         static @Nullable Replaced of(@Nullable RetainedRow row) {
             return row == null
@@ -90,10 +90,10 @@ public final class RetainedMessages {
     }
 
     /**
-     * The retained messages of a shard.
+     * Opens the retained messages of a shard.
      *
-     * @param flush has all changes taken and written
-     * @param memoryBytesMax for the sizes of messages
+     * @param flush records and writes all pending changes
+     * @param memoryBytesMax the limit for the cache of message sizes
      */
     public RetainedMessages(int shard, StoreView store, Runnable flush, long memoryBytesMax) {
         this.shard = shard;
@@ -108,7 +108,7 @@ public final class RetainedMessages {
         return stored == null ? Totals.NONE : Rows.decodeTotals(stored);
     }
 
-    /** A record was not stored: only what the store has counts. */
+    /** Discards the state in memory, after a record failed to be stored. */
     public void reload() {
         makeReadable();
         sizes.clear();
@@ -121,8 +121,8 @@ public final class RetainedMessages {
     }
 
     /**
-     * Sets a topic's retained message, of any QoS, in place of the old one [MQTT-3.3.1-5]
-     * [MQTT3-3.3.1-5] [MQTT3-3.3.1-7].
+     * Sets or replaces a topic's retained message, at any QoS [MQTT-3.3.1-5] [MQTT3-3.3.1-5]
+     * [MQTT3-3.3.1-7].
      */
     public void set(RetainedRow row) {
         change(row.message().topic(), row);
@@ -180,9 +180,9 @@ public final class RetainedMessages {
     }
 
     /**
-     * The record of all changes since the last one.
+     * Creates the record of all changes since the previous one.
      *
-     * @param origins what publishers call the messages
+     * @param origins the publishers' sequence numbers
      */
     public RetainedChanged take(Heard origins) {
         List<RetainedChange> changes = new ArrayList<>(untaken.size());
@@ -202,7 +202,7 @@ public final class RetainedMessages {
      * @param hasPassed whether a time has passed for sure
      */
     public List<Topic> expired(long nowMillis, LongPredicate hasPassed, int max) {
-        makeReadable(); // one that was just replaced has another expiry
+        makeReadable(); // a message that was just replaced has a new expiry
         List<Topic> topics = new ArrayList<>();
         if (firstExpiryMillis > nowMillis) {
             return topics;
@@ -247,17 +247,17 @@ public final class RetainedMessages {
     }
 
     /**
-     * Some of the messages that match a filter, in the order of their topics.
+     * A page of the messages that match a filter, in topic order.
      *
      * @param rows the messages, without expired ones
-     * @param last the topic to go on behind, or null at the end
+     * @param last the topic after which to continue, or null at the end
      */
     public record Page(List<RetainedRow> rows, @Nullable Topic last) {}
 
     /**
-     * Reads the messages that match, from behind a topic on.
+     * Reads a page of matching messages.
      *
-     * @param after the last topic of the page before, or null for the first page
+     * @param after the last topic of the previous page, or null for the first page
      */
     public Page read(
             TopicFilter filter, @Nullable Topic after, int rowsMax, long bytesMax, long nowMillis) {
@@ -325,7 +325,7 @@ public final class RetainedMessages {
         return new Page(rows, null);
     }
 
-    /** Writes changes; for the shard's records. */
+    /** Applies a record to the store. */
     public static void apply(int shard, RetainedChanged changed, Batch batch) {
         for (RetainedChange change : changed.changes()) {
             apply(shard, change, batch);
@@ -351,7 +351,8 @@ public final class RetainedMessages {
 
     private byte[] keyAfter(Topic topic) {
         byte[] key = RetainedKeys.of(shard, topic);
-        return Arrays.copyOf(key, key.length + 1); // with U+0000: its first child, or what follows
+        return Arrays.copyOf(
+                key, key.length + 1); // appends U+0000: its first child, or the next key
     }
 
     private static Topic topicOf(byte[] key) {

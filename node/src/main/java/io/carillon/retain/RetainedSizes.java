@@ -4,9 +4,9 @@ import io.carillon.mqtt.packet.Topic;
 import java.security.SecureRandom;
 
 /**
- * The sizes of the retained messages that a shard has written, by a hash of their topics. Replacing
- * a message needs the size of the old one, and reading that from the store costs more than all the
- * rest. A table with open addressing, 12 bytes a slot; when it may grow no more, it begins anew.
+ * A cache of the sizes of a shard's retained messages, by topic hash. Replacing a message needs the
+ * old size, and reading it from the store would dominate the cost. Uses open addressing with 12
+ * bytes per slot, and is cleared when it is full.
  */
 final class RetainedSizes {
     static final int UNKNOWN = -1;
@@ -17,10 +17,10 @@ final class RetainedSizes {
     private static final long FREE = 0;
     private static final long PRIME = (1L << 61) - 1;
 
-    /** So many bytes are a number below {@link #PRIME}. */
+    /** A number of this many bytes is below {@link #PRIME}. */
     private static final int COEFFICIENT_BYTES = 7;
 
-    /** Secret, so that nobody can choose topics with the same hash. */
+    /** Secret, so that clients cannot choose colliding topics. */
     private static final long BASE = new SecureRandom().nextLong(1L << 32, PRIME);
 
     private final int slotsMax;
@@ -33,14 +33,14 @@ final class RetainedSizes {
     }
 
     /**
-     * The topic as a polynomial at {@link #BASE}: two topics of n bytes have the same hash with a
-     * chance below n in 2^61.
+     * The topic as a polynomial at {@link #BASE}. Two topics of n bytes collide with a probability
+     * below n in 2^61.
      */
     static long hash(Topic topic) {
         byte[] bytes = topic.utf8();
         long hash = 0;
         for (int from = 0; from < bytes.length; from += COEFFICIENT_BYTES) {
-            long coefficient = 0; // tells its length too, as no byte of a topic is 0
+            long coefficient = 0; // also encodes the length, because a topic has no zero byte
             for (int i = from; i < Math.min(bytes.length, from + COEFFICIENT_BYTES); i++) {
                 coefficient = coefficient << Byte.SIZE | (bytes[i] & 0xFF);
             }
@@ -80,7 +80,7 @@ final class RetainedSizes {
         if (hashes[free] == FREE) {
             return;
         }
-        // What stood behind it moves up, unless that would put it before its own place.
+        // Shifts later entries back, but never before their home slot.
         int mask = hashes.length - 1;
         for (int at = (free + 1) & mask; hashes[at] != FREE; at = (at + 1) & mask) {
             if (((at - home(hashes[at])) & mask) >= ((at - free) & mask)) {
@@ -123,7 +123,7 @@ final class RetainedSizes {
         }
     }
 
-    /** Where the hash is, or would go. */
+    /** The slot that has the hash, or the free slot for it. */
     private int slot(long hash) {
         int at = home(hash);
         while (hashes[at] != FREE && hashes[at] != hash) {

@@ -7,9 +7,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the keys that match a filter by seeking: where a literal level can't match, the cursor
- * moves to where it can, and where a subtree can't, behind it. The work grows with the matches, and
- * with the children of {@code +} levels, not with the store.
+ * Finds the keys that match a filter, by seeking past levels and subtrees that cannot match. The
+ * cost depends on the matches and on the children of {@code +} levels, not on the size of the
+ * store.
  */
 final class RetainedWalk {
     private final int shard;
@@ -48,9 +48,9 @@ final class RetainedWalk {
     }
 
     /**
-     * Where to seek from a key that does not match: the lowest key behind it that might.
+     * The lowest key after this one that might match.
      *
-     * @return null if the key matches; empty if no key behind it does
+     * @return null if this key matches; empty if no later key does
      */
     byte @Nullable [] seek(byte[] key) {
         if (skipsReserved()
@@ -85,7 +85,7 @@ final class RetainedWalk {
         return null;
     }
 
-    /** The key of that level's child, or the first child for a {@code +}. */
+    /** The key of the child with that level, or of the first child for {@code +}. */
     private static byte[] child(byte[] key, byte[] level, boolean any) {
         byte[] next = Arrays.copyOf(key, key.length + 1 + (any ? 0 : level.length));
         if (!any) {
@@ -94,14 +94,17 @@ final class RetainedWalk {
         return next;
     }
 
-    /** The key with another level from a position on. */
+    /** The key with its level at that offset replaced. */
     private static byte[] sibling(byte[] key, int from, byte[] level) {
         byte[] next = Arrays.copyOf(key, from + level.length);
         System.arraycopy(level, 0, next, from, level.length);
         return next;
     }
 
-    /** The first key behind all that begin with the key's first bytes and, if so, a level's end. */
+    /**
+     * The first key after all keys with this prefix. If {@code levelEnds}, the prefix is a whole
+     * level.
+     */
     private static byte[] keyAfter(byte[] key, int length, boolean levelEnds) {
         if (levelEnds) {
             byte[] next = Arrays.copyOf(key, length + 1);

@@ -1,6 +1,6 @@
 /**
- * The retained messages of a shard: on disk only, ordered by topic level, so that a look-up with
- * wildcards walks from match to match and skips what can't match.
+ * The retained messages of a shard. They are only on disk, sorted by topic level, so a wildcard
+ * lookup skips the keys that cannot match.
  */
 @NullMarked
 package io.carillon.retain;

@@ -13,13 +13,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Acts when files have changed and keep still: somebody may be writing them, and half a file can
- * look like a whole one. Looks at them now and then, since notices of the system are not to be had
- * of every file system.
+ * Runs an action when files have changed and are stable again, because a partly written file can
+ * look complete. It polls, since not every file system sends notifications.
  */
 @AnyThread
 public final class FileWatch implements Reloadable, AutoCloseable {
-    /** A file's attributes; null if it can't be seen. */
+    /** A file's attributes; null if they cannot be read. */
     private record Look(FileTime modified, long bytes, @Nullable Object fileKey) {}
 
     private final List<Path> files;
@@ -37,11 +36,11 @@ public final class FileWatch implements Reloadable, AutoCloseable {
     }
 
     /**
-     * Watches files from now on; blocks on them once.
+     * Starts to watch files. Blocks on the first read.
      *
-     * @param timer may be an event loop: it does not wait for the files
-     * @param millis between two looks; a change is acted on after one or two
-     * @param changed may block; called on threads of its own, never twice at once
+     * @param timer may be an event loop, since it does not wait for the files
+     * @param millis the polling interval; a change is detected after one or two intervals
+     * @param changed may block; called on separate threads, never concurrently
      */
     public static FileWatch start(
             List<Path> files, ScheduledExecutorService timer, long millis, Runnable changed) {
@@ -55,7 +54,7 @@ public final class FileWatch implements Reloadable, AutoCloseable {
         return watch;
     }
 
-    /** Looks once. */
+    /** Polls once. */
     private synchronized void look() {
         List<@Nullable Look> now = looks();
         if (!now.equals(known) && now.equals(last)) {

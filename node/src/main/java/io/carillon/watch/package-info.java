@@ -1,4 +1,4 @@
-/** Files that people change while the node runs. */
+/** Watches files that change while the node runs. */
 @NullMarked
 package io.carillon.watch;
 

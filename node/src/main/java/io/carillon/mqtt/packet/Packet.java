@@ -1,10 +1,10 @@
 package io.carillon.mqtt.packet;
 
 /**
- * An MQTT control packet, decoded and checked. Immutable; any thread may read it.
+ * A decoded and validated MQTT control packet. Immutable.
  *
- * <p>The family is sealed so that every dispatch is one exhaustive {@code switch}. Source: MQTT
- * 5.0, section 3.
+ * <p>The interface is sealed, so every dispatch is an exhaustive {@code switch}. Source: MQTT 5.0,
+ * section 3.
  */
 public sealed interface Packet
         permits Connect,
@@ -23,9 +23,7 @@ public sealed interface Packet
                 Disconnect,
                 Auth {
 
-    /**
-     * What the standard calls it, whatever its class is called: clients and operators read this.
-     */
+    /** The packet's name in logs and reason strings, independent of the class name. */
     default String name() {
         return switch (this) {
             case Connect _ -> "Connect";

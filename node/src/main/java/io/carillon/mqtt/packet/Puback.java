@@ -3,10 +3,11 @@ package io.carillon.mqtt.packet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * PUBACK: the message of a QoS 1 PUBLISH is taken, or refused with a reason. Source: MQTT 5.0, 3.4.
+ * PUBACK: accepts a QoS 1 PUBLISH, or rejects it with a reason. Source: MQTT 5.0, 3.4.
  *
  * @param packetId 1 to 65,535
- * @param reasonString for people, or null; sent only to a client that takes problem information
+ * @param reasonString human-readable, or null; sent only if the client requested problem
+ *     information
  */
 public record Puback(
         int packetId,

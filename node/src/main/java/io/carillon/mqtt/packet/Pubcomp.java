@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
  * PUBCOMP: the last packet of a QoS 2 exchange. Source: MQTT 5.0, 3.7.
  *
  * @param packetId 1 to 65,535
- * @param reasonString for people, or null; sent only to a client that takes problem information
+ * @param reasonString human-readable, or null; sent only if the client requested problem
+ *     information
  */
 public record Pubcomp(
         int packetId,

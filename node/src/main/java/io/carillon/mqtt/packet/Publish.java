@@ -6,10 +6,10 @@ import java.util.Arrays;
  * PUBLISH: a message on one hop. Source: MQTT 5.0, 3.3.
  *
  * @param packetId 1 to 65,535, or 0 at QoS 0
- * @param subscriptionIdentifiers those of the receiver's subscriptions that match; empty from a
+ * @param subscriptionIdentifiers those of the receiver's matching subscriptions; empty from a
  *     client
- * @param topicAlias 1 to 65,535, or 0 for none. The decoder hands out the topic itself: an alias is
- *     resolved before a packet leaves it
+ * @param topicAlias 1 to 65,535, or 0 for none. The decoder resolves aliases, so the message always
+ *     has its topic
  */
 public record Publish(
         Message message,
@@ -32,7 +32,7 @@ public record Publish(
                 message, qos, retain, value, packetId, subscriptionIdentifiers, topicAlias);
     }
 
-    /** The same packet with that message. */
+    /** A copy with another message. */
     public Publish with(Message other) {
         return new Publish(other, qos, retain, dup, packetId, subscriptionIdentifiers, topicAlias);
     }

@@ -3,10 +3,11 @@ package io.carillon.mqtt.packet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * PUBREC: first answer to a QoS 2 PUBLISH. Source: MQTT 5.0, 3.5.
+ * PUBREC: the first response to a QoS 2 PUBLISH. Source: MQTT 5.0, 3.5.
  *
  * @param packetId 1 to 65,535
- * @param reasonString for people, or null; sent only to a client that takes problem information
+ * @param reasonString human-readable, or null; sent only if the client requested problem
+ *     information
  */
 public record Pubrec(
         int packetId,

@@ -3,10 +3,11 @@ package io.carillon.mqtt.packet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * PUBREL: the sender of a QoS 2 message lets its packet identifier go. Source: MQTT 5.0, 3.6.
+ * PUBREL: the sender of a QoS 2 message releases its packet identifier. Source: MQTT 5.0, 3.6.
  *
  * @param packetId 1 to 65,535
- * @param reasonString for people, or null; sent only to a client that takes problem information
+ * @param reasonString human-readable, or null; sent only if the client requested problem
+ *     information
  */
 public record Pubrel(
         int packetId,

@@ -1,6 +1,8 @@
 package io.carillon.mqtt.packet;
 
-/** Quality of service of a message or the most that a subscription takes. Source: MQTT 5.0, 4.3. */
+/**
+ * The quality of service of a message, or the maximum for a subscription. Source: MQTT 5.0, 4.3.
+ */
 public enum QoS {
     AT_MOST_ONCE(0),
     AT_LEAST_ONCE(1),
@@ -14,12 +16,12 @@ public enum QoS {
         this.level = level;
     }
 
-    /** The level as the wire carries it: 0, 1 or 2. */
+    /** The wire value: 0, 1 or 2. */
     public int level() {
         return level;
     }
 
-    /** True for levels 1 and 2: a packet identifier and an acknowledgement belong to it. */
+    /** True for QoS 1 and 2, which have a packet identifier and an acknowledgement. */
     public boolean acknowledged() {
         return this != AT_MOST_ONCE;
     }
@@ -35,7 +37,7 @@ public enum QoS {
     }
 
     /**
-     * The level of a number from the wire.
+     * Decodes the wire value.
      *
      * @throws IllegalArgumentException if it is not 0, 1 or 2
      */

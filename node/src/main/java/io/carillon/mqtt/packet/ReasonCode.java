@@ -70,17 +70,17 @@ public enum ReasonCode {
         return value;
     }
 
-    /** True for 0x80 and above: what was asked for was not done. */
+    /** True for 0x80 and above, which report a failure. */
     public boolean isError() {
         return value >= 0x80;
     }
 
-    /** The code of a byte from the wire, or null where the standard names none. */
+    /** Decodes the wire value; null if the standard does not define it. */
     public static @Nullable ReasonCode of(int value) {
         return BY_VALUE[value & 0xFF];
     }
 
-    /** The code that SUBACK answers for a granted QoS. */
+    /** The SUBACK code for a granted QoS. */
     public static ReasonCode granted(QoS qos) {
         return switch (qos) {
             case AT_MOST_ONCE -> SUCCESS;

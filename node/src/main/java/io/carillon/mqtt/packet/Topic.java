@@ -9,10 +9,7 @@ import java.nio.charset.StandardCharsets;
  * Names are compared character by character, never normalized [MQTT-4.7.3-4] [MQTT3-4.7.3-4].
  */
 public final class Topic {
-    /**
-     * The longest topic that is remembered for speed alone, in bytes: what is kept for each
-     * connection stays small.
-     */
+    /** The longest topic that is cached, in bytes. This bounds the memory per connection. */
     public static final int REMEMBERED_BYTES_MAX = 256;
 
     private final String name;
@@ -26,18 +23,18 @@ public final class Topic {
     }
 
     /**
-     * The topic of that name.
+     * Parses a topic name.
      *
-     * @throws InvalidTopic if it is empty, too long, or holds a wildcard or U+0000
+     * @throws InvalidTopic if it is empty, too long, or contains a wildcard or U+0000
      */
     public static Topic of(String name) {
         return of(name, name.getBytes(StandardCharsets.UTF_8));
     }
 
     /**
-     * The topic of a name whose bytes are already known; the array becomes the topic's own.
+     * Parses a topic name that is already encoded, and takes ownership of the array.
      *
-     * @throws InvalidTopic if it is empty, too long, or holds a wildcard or U+0000
+     * @throws InvalidTopic if it is empty, too long, or contains a wildcard or U+0000
      */
     public static Topic of(String name, byte[] utf8) {
         if (utf8.length == 0) {
@@ -76,12 +73,12 @@ public final class Topic {
         return name;
     }
 
-    /** The bytes of the name; the topic's own array, never to be written to. */
+    /** The internal array, which the caller must not modify. */
     public byte[] utf8() {
         return utf8;
     }
 
-    /** True if it is short enough to be remembered for speed alone. */
+    /** True if it is short enough to be cached. */
     public boolean isRemembered() {
         return utf8.length <= REMEMBERED_BYTES_MAX;
     }
@@ -91,7 +88,7 @@ public final class Topic {
         return utf8[0] == '$';
     }
 
-    /** The levels of the name, split at each slash; made anew at each call. */
+    /** The name split at each slash. Allocates on each call. */
     public String[] levels() {
         return name.split("/", -1);
     }

@@ -45,12 +45,12 @@ public record TopicFilter(String text, @Nullable String group, String pattern) {
         return group != null;
     }
 
-    /** True if the pattern holds {@code +} or {@code #}. */
+    /** True if the pattern contains {@code +} or {@code #}. */
     public boolean hasWildcard() {
         return pattern.indexOf('+') >= 0 || pattern.endsWith("#");
     }
 
-    /** True if neither the pattern nor the group's name has more bytes of UTF-8 than that. */
+    /** True if both the pattern and the group name fit into that many bytes of UTF-8. */
     public boolean fits(int bytesMax) {
         return fits(pattern, bytesMax) && (group == null || fits(group, bytesMax));
     }
@@ -60,7 +60,7 @@ public record TopicFilter(String text, @Nullable String group, String pattern) {
                 || text.getBytes(StandardCharsets.UTF_8).length <= bytesMax;
     }
 
-    /** The levels of the pattern, split at each slash; made anew at each call. */
+    /** The pattern split at each slash. Allocates on each call. */
     public String[] levels() {
         return pattern.split("/", -1);
     }

@@ -1,10 +1,11 @@
 package io.carillon.mqtt.packet;
 
 /**
- * The message that the server publishes for a client that vanishes. Source: MQTT 5.0, 3.1.2.5.
+ * The message that the server publishes when a client disconnects abnormally. Source: MQTT 5.0,
+ * 3.1.2.5.
  *
  * @param message topic, payload and properties; its expiry is not set, see {@code expirySeconds}
- * @param delaySeconds how long after the loss of the connection it is published
+ * @param delaySeconds the time from the connection loss until it is published
  * @param expirySeconds the message's expiry, counted from when it is published, or -1 for none
  */
 public record Will(

@@ -1,6 +1,6 @@
 /**
- * MQTT control packets as immutable values: one record per packet type in one sealed family, with
- * the reason codes, topics and filters they carry. Knows nothing but {@code java.*}.
+ * MQTT control packets as immutable records of one sealed interface, with their reason codes,
+ * topics and filters. Depends only on {@code java.*}.
  */
 @NullMarked
 package io.carillon.mqtt.packet;
