@@ -97,9 +97,7 @@ final class ExplainIT {
         client("writer").connect();
         Explanation explanation = explain("reader", "home/temp", "writer");
         assertTrue(explanation.getArrives(), explanation::toString);
-        assertEquals(
-                "A message to home/temp reaches reader; no publisher was checked",
-                explanation.getSummary());
+        assertEquals("A message to home/temp reaches reader", explanation.getSummary());
         assertEquals(0, explanation.getRecentCount());
         assertEquals(
                 List.of(

@@ -4,7 +4,9 @@ import io.carillon.api.v1.Finding;
 import io.carillon.api.v1.FindingOrBuilder;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Folds each problem into the one that causes it, so that one cause is one entry. */
@@ -88,6 +90,7 @@ public final class Causes {
                             "PasswordsGuessed ClientsRejected HandshakesFailing"),
                     rule("PasswordsGuessed", Reach.CLUSTER, "ClientsRejected"),
                     rule("MessagesRefused", Reach.CLUSTER, "SomeMessagesRefused"),
+                    rule("BridgeDown", Reach.SUBJECT, "BridgeStalled"),
                     rule("SinkDown", Reach.SUBJECT, "SinkBehind"),
                     rule("SinkHasDeadLetters", Reach.SUBJECT, "SinkMissesMessages"),
                     rule(
@@ -108,16 +111,18 @@ public final class Causes {
         List<Finding.Builder> left =
                 new ArrayList<>(findings.stream().map(Finding::toBuilder).toList());
         for (Rule rule : RULES) {
-            for (Finding.Builder consequence : List.copyOf(left)) {
-                if (rule.consequences().contains(name(consequence))) {
-                    left.stream()
-                            .filter(cause -> explains(rule, cause, consequence))
-                            .findFirst()
-                            .ifPresent(
-                                    cause -> {
-                                        fold(consequence, cause);
-                                        left.remove(consequence);
-                                    });
+            for (Iterator<Finding.Builder> each = left.iterator(); each.hasNext(); ) {
+                Finding.Builder consequence = each.next();
+                if (!rule.consequences().contains(name(consequence))) {
+                    continue;
+                }
+                Optional<Finding.Builder> cause =
+                        left.stream()
+                                .filter(other -> explains(rule, other, consequence))
+                                .findFirst();
+                if (cause.isPresent()) {
+                    fold(consequence, cause.get());
+                    each.remove();
                 }
             }
         }

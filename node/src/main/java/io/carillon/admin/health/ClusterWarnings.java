@@ -3,7 +3,6 @@ package io.carillon.admin.health;
 import static io.carillon.admin.health.Signal.metric;
 import static io.carillon.admin.health.WarningRule.Scope.CLUSTER;
 import static io.carillon.admin.health.WarningRule.Scope.SUBJECT;
-import static io.carillon.admin.health.WarningRule.of;
 import static io.carillon.admin.health.WarningRule.warning;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
@@ -17,20 +16,23 @@ final class ClusterWarnings {
 
     static List<WarningRule> nodes() {
         return List.of(
-                of(ClusterProblems.NO_MAJORITY, metric("carillon_cluster_majority").below(1)),
-                of(ClusterProblems.NODE_DOWN, member().below(1)).about("node").scope(SUBJECT),
-                of(
+                WarningRule.of(
+                        ClusterProblems.NO_MAJORITY, metric("carillon_cluster_majority").below(1)),
+                WarningRule.of(ClusterProblems.NODE_DOWN, member().below(1))
+                        .about("node")
+                        .scope(SUBJECT),
+                WarningRule.of(
                                 ClusterProblems.NODE_NOT_READY,
                                 metric("carillon_ready").below(1).unless(drained()))
                         .about("node"),
-                of(ClusterProblems.DRAINED, drained()).about("node"),
-                of(ClusterProblems.NODE_DEGRADED, metric("carillon_degraded").above(0))
+                WarningRule.of(ClusterProblems.DRAINED, drained()).about("node"),
+                WarningRule.of(ClusterProblems.NODE_DEGRADED, metric("carillon_degraded").above(0))
                         .about("node"),
-                of(
+                WarningRule.of(
                                 ClusterProblems.CONFIG_MISMATCH,
                                 metric("carillon_cluster_settings_differing").above(0))
                         .scope(CLUSTER),
-                of(
+                WarningRule.of(
                                 ClusterProblems.UPGRADE_NOT_FINALIZED,
                                 metric("carillon_feature_level")
                                         .above(0)
@@ -72,7 +74,7 @@ final class ClusterWarnings {
 
     static List<WarningRule> replicas() {
         return List.of(
-                of(
+                WarningRule.of(
                         ClusterProblems.SHARD_WITHOUT_LEADER,
                         metric("carillon_shards_leaderless").above(0)),
                 warning(
@@ -106,7 +108,7 @@ final class ClusterWarnings {
                                 "Compare the disk latency and CPU usage of the nodes.")
                         .effect("Acknowledgements are late, and a failover takes longer.")
                         .about("node"),
-                of(
+                WarningRule.of(
                                 ClusterProblems.ZONE_LOSS_RISK,
                                 metric("carillon_cluster_zones")
                                         .above(1)

@@ -86,18 +86,26 @@ public final class HealthMonitor implements AutoCloseable {
         description
                 .addAllProblems(problems)
                 .setProblemsSince(Timestamps.fromMillis(began.toEpochMilli()));
-        // Earlier releases derive the cluster's problems themselves, and add the node's name.
         problems.stream()
                 .map(Observation::getFinding)
-                .filter(each -> !each.hasEnded() && each.getSeverity() != Finding.Severity.ADVICE)
-                .filter(
+                .filter(HealthMonitor::isForEarlierReleases)
+                .map(
                         each ->
-                                ClusterProblems.ALL.stream()
-                                        .noneMatch(derived -> derived.getId().equals(each.getId())))
-                .forEach(
-                        each ->
-                                description.addWarnings(
-                                        each.toBuilder().clearNodes().clearSince()));
+                                Findings.of(
+                                        each.getSeverity(),
+                                        each.getId(),
+                                        each.getMessage(),
+                                        each.getFix()))
+                .forEach(description::addWarnings);
+    }
+
+    /** They derive the cluster's problems themselves, and cannot fold consequences. */
+    private static boolean isForEarlierReleases(Finding problem) {
+        return !problem.hasEnded()
+                && problem.getSeverity() != Finding.Severity.ADVICE
+                && problem.getNodesCount() > 0
+                && ClusterProblems.ALL.stream()
+                        .noneMatch(each -> each.getId().equals(problem.getId()));
     }
 
     /** The previous ones, if the metrics are slow to read. */

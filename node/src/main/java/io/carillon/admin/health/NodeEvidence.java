@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -58,12 +59,12 @@ public record NodeEvidence(
             case "CarillonSinkDown" ->
                     add(
                             problem,
-                            Stream.ofNullable(sinks.statuses().get(subject))
+                            Optional.ofNullable(sinks.statuses().get(subject)).stream()
                                     .flatMap(SinkStatus::errors));
             case "CarillonBridgeDown", "CarillonBridgeStalled" ->
                     add(
                             problem,
-                            Stream.ofNullable(bridges.states().get(subject))
+                            Optional.ofNullable(bridges.states().get(subject)).stream()
                                     .map(bridge -> bridge.standing().problem()));
             case "CarillonClientsRejected",
                     "CarillonLoginsRejected",
