@@ -103,7 +103,7 @@ function bridgeTable(view, all) {
         each.paused
           ? badge('warn', 'paused')
           : each.connected
-            ? badge('good', 'connected')
+            ? badge(each.problem ? 'bad' : 'good', each.problem ? 'connected, retrying' : 'connected')
             : badge('bad', 'disconnected'),
         cause(each.problem),
       ],
