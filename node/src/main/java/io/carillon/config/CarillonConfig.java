@@ -93,7 +93,7 @@ public record CarillonConfig(
         LogConfig log,
         MemoryBudget memory) {
 
-    /** All keys, in the order in which they are shown. */
+    /** All keys, in display order. */
     static final KeyTable KEYS =
             new KeyTable(
                     List.of(
@@ -245,12 +245,12 @@ public record CarillonConfig(
     }
 
     /** The value of a key, if it is given or has a default. */
-    @SuppressWarnings("unchecked") // each value was read by the type of its key
+    @SuppressWarnings("unchecked") // each value was parsed by its key's type
     public <T> Optional<T> find(Key<T> key) {
         return Optional.ofNullable((T) settings.get(key.path()));
     }
 
-    /** The settings that all nodes of a cluster should have alike, as they are written, by path. */
+    /** The settings that should be equal on all nodes of a cluster, as text by path. */
     public Map<String, String> clusterWide() {
         Map<String, String> texts = new TreeMap<>();
         for (Key<?> key : KEYS.all()) {
@@ -261,7 +261,7 @@ public record CarillonConfig(
         texts.put(
                 ProvenanceKeys.FILTERS.path(),
                 new TreeSet<>(find(ProvenanceKeys.FILTERS).orElse(List.of())).toString());
-        // One node at a time runs a bridge or a sink's queue for all, by its own configuration.
+        // Whichever node runs a bridge or a sink queue uses its own configuration.
         texts.put("bridges", new TreeSet<>(bridges.keySet()).toString());
         bridges.forEach(
                 (name, each) -> texts.put("bridges." + name + ".topics", each.topics().toString()));
@@ -285,12 +285,12 @@ public record CarillonConfig(
         return key.type().format(get(key));
     }
 
-    /** The folder of all that the node stores. */
+    /** The directory for everything that the node stores. */
     public Path dataDir() {
         return get(NodeKeys.DATA_DIR);
     }
 
-    /** The folder of backups. */
+    /** The directory for backups. */
     public Path backupDir() {
         return find(StorageKeys.BACKUP_DIR).orElse(dataDir().resolve("backups"));
     }
@@ -312,7 +312,7 @@ public record CarillonConfig(
                 .orElse(get(AuthConfig.USER_NAME_AS_CLIENT_ID));
     }
 
-    /** True if there is a way to connect as a user; all clients are anonymous without one. */
+    /** True if clients can authenticate as users; otherwise all are anonymous. */
     public boolean namesUsers() {
 
         boolean bySensor =
@@ -330,7 +330,7 @@ public record CarillonConfig(
                         && effective.certificate().userName() != CertificateName.NONE);
     }
 
-    /** What is easily overlooked, and as often meant: one sentence each, for the log at start. */
+    /** Startup log lines about settings that are easy to overlook, but often intended. */
     public List<String> notes() {
         boolean webSocket =
                 listeners.values().stream().anyMatch(listener -> listener.type().isWebSocket());
@@ -365,7 +365,7 @@ public record CarillonConfig(
         return Optional.empty();
     }
 
-    /** What is allowed and probably not meant: one sentence each, for the log at start. */
+    /** Startup log lines about settings that are valid, but probably unintended. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         if (auth.allowAnonymous() == AnonymousPolicy.TRUE

@@ -16,9 +16,9 @@ import java.util.Optional;
 /**
  * The arguments of {@code bin/carillon}.
  *
- * @param sets {@code KEY=VALUE}, in the order in which they are given
- * @param gone names of nodes, where {@link Action#RECOVER_ALONE} is asked for
- * @param yes whether what can't be undone is meant
+ * @param sets {@code KEY=VALUE}, in the order given
+ * @param gone the names of the lost nodes, for {@link Action#RECOVER_ALONE}
+ * @param yes whether an irreversible action is confirmed
  */
 public record CommandLine(
         Action action,
@@ -28,7 +28,7 @@ public record CommandLine(
         boolean yes,
         Optional<Path> backup,
         boolean renewSessions) {
-    /** The requested action; of several, the last of these. */
+    /** The requested action. If several are given, the one declared last wins. */
     public enum Action {
         RUN,
         RECOVER_ALONE,
@@ -100,9 +100,9 @@ public record CommandLine(
     }
 
     /**
-     * Reads the arguments; help goes before version, and both before all else.
+     * Parses the arguments. Help takes precedence over version, and both over other actions.
      *
-     * @throws ConfigException if there is an option that doesn't exist or lacks its value
+     * @throws ConfigException if an option is unknown or lacks its value
      */
     public static CommandLine parse(List<String> arguments) throws ConfigException {
         Problems problems = new Problems();

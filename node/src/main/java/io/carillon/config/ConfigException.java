@@ -3,7 +3,7 @@ package io.carillon.config;
 import io.carillon.config.node.LogConfig;
 import java.util.List;
 
-/** A configuration that the node cannot start with. Its message has a line for each problem. */
+/** An invalid configuration. The message has one line per problem. */
 public final class ConfigException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -15,9 +15,9 @@ public final class ConfigException extends Exception {
     }
 
     /**
-     * What is wrong with a configuration that was read.
+     * Reports the problems of a configuration that could be read.
      *
-     * @param format that it has for the log
+     * @param format its log format
      */
     public ConfigException(List<String> problems, LogConfig.Format format) {
         super(
@@ -32,12 +32,12 @@ public final class ConfigException extends Exception {
         this.format = format;
     }
 
-    /** The form of the lines that the process writes, as far as it is known. */
+    /** The format of the process's output, as far as it is known. */
     LogConfig.Format format() {
         return format;
     }
 
-    /** What is wrong, where, and what would be right; one sentence each. */
+    /** One sentence per problem, with its location and the fix. */
     public List<String> problems() {
         return problems;
     }

@@ -22,17 +22,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads a configuration: {@code --set} over environment over file over default. All problems are
- * named at once. Blocks on the file; one use, any thread.
+ * Reads a configuration. The precedence is {@code --set}, environment, file, default. Reports all
+ * problems at once. Blocks on the file; single use, any thread.
  *
  * @param environment the process's variables, or a test's
- * @param hostName gives the node's name where none is set
- * @param memory gives sizes where none are set
+ * @param hostName the source of the default node name
+ * @param memory the source of the default sizes
  */
 public record ConfigReader(Map<String, String> environment, String hostName, MemoryBudget memory) {
     private static final long FILE_BYTES_MAX = 1 << 20;
 
-    /** One with as much memory as anybody needs. */
+    /** A reader that assumes ample memory. */
     public ConfigReader(Map<String, String> environment, String hostName) {
         this(environment, hostName, MemoryBudget.PLENTY);
     }
@@ -43,9 +43,9 @@ public record ConfigReader(Map<String, String> environment, String hostName, Mem
     }
 
     /**
-     * The configuration of a file, if there is one, and of {@code KEY=VALUE} settings.
+     * Reads an optional file and {@code KEY=VALUE} settings.
      *
-     * @throws ConfigException if the file cannot be read, or a key or value is wrong
+     * @throws ConfigException if the file cannot be read, or a key or value is invalid
      */
     public EffectiveConfig read(Optional<Path> file, List<String> sets) throws ConfigException {
         return read(file, sets, new Problems());
@@ -69,7 +69,7 @@ public record ConfigReader(Map<String, String> environment, String hostName, Mem
         return read(file.map(Path::toString).orElse("no file"), text, sets, problems);
     }
 
-    /** The same, of a file that was read already. */
+    /** Parses the text of a file that was already read. */
     EffectiveConfig read(String fileName, String fileText, List<String> sets)
             throws ConfigException {
         return read(fileName, fileText, sets, new Problems());
@@ -79,7 +79,7 @@ public record ConfigReader(Map<String, String> environment, String hostName, Mem
             String fileName, String fileText, List<String> sets, Problems problems)
             throws ConfigException {
         Values values = new Values();
-        // Each source wins over those before it.
+        // Each source overrides the previous ones.
         List<Setting> file = YamlSource.read(fileName, fileText, problems);
         CarillonConfig.KEYS.put(
                 Mapping.gather(file, CarillonConfig.KEYS, problems), values, problems);
@@ -104,7 +104,7 @@ public record ConfigReader(Map<String, String> environment, String hostName, Mem
         try {
             return InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException e) {
-            // A host that doesn't know its name: the node's fallback name serves.
+            // Without a hostname, the node uses its fallback name.
             return "";
         }
     }

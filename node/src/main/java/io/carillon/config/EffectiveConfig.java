@@ -18,7 +18,7 @@ import io.carillon.config.schema.Values;
 import io.carillon.config.sink.SinkConfig;
 import io.carillon.config.sink.SinkKeys;
 
-/** A configuration together with the settings that it was built of, which know their origins. */
+/** A configuration with the settings that it was built from, including their origins. */
 public final class EffectiveConfig {
     private final CarillonConfig config;
     private final Values values;
@@ -53,8 +53,8 @@ public final class EffectiveConfig {
     }
 
     /**
-     * All keys with the values in force as YAML, with the origin of each that is not a default.
-     * Secrets are masked; apart from them, the text is a configuration file that gives the same.
+     * All effective values as YAML, with the origin of each non-default value. Apart from the
+     * masked secrets, it is an equivalent configuration file.
      */
     public String toYaml() {
         YamlWriter yaml = new YamlWriter();

@@ -25,9 +25,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Defaults that depend on the host or on what else is given; those of a key alone are its own. */
+/**
+ * Defaults that depend on the host or on other keys. Fixed defaults are declared with their keys.
+ */
 final class Fallbacks {
-    /** Each of these switches on a check of clients. */
+    /** Each of these enables authentication. */
     private static final List<Key<?>> CHECKS =
             List.of(
                     PasswordConfig.FILE,
@@ -45,7 +47,7 @@ final class Fallbacks {
         values.putIfAbsent(new Setting(NodeKeys.NAME.path(), nameOf(hostName), Origin.DEFAULT));
         Set<String> given = values.names("listeners");
         boolean defaults = given.stream().noneMatch(name -> defines(values, name));
-        // Whoever only moves a standard listener to another address need not repeat its type.
+        // Moving a default listener to another address does not require repeating its type.
         if (defaults || given.contains("tcp")) {
             listener(values, "tcp", "mqtt", "127.0.0.1:1883");
         }
@@ -56,7 +58,8 @@ final class Fallbacks {
             values.putIfAbsent(
                     new Setting(AuthConfig.ALLOW_ANONYMOUS.path(), "false", Origin.DEFAULT));
         }
-        if (values.isGiven(MqttKeys.MAX_INFLIGHT.path())) { // whoever sets a limit means it
+        if (values.isGiven(
+                MqttKeys.MAX_INFLIGHT.path())) { // an explicit limit also applies to fast clients
             String limit = values.get(MqttKeys.MAX_INFLIGHT).toString();
             values.putIfAbsent(
                     new Setting(MqttKeys.MAX_INFLIGHT_FAST.path(), limit, Origin.DEFAULT));
@@ -88,7 +91,7 @@ final class Fallbacks {
         }
     }
 
-    /** A packet larger than the memory would end the node: it takes the largest that may be. */
+    /** Lowers a limit to what memory allows, since a larger packet would crash the node. */
     private static void bound(Values values, Key<Integer> key, long max) {
         if (values.get(key) > max) {
             Origin given = values.origin(key.path());
@@ -101,7 +104,9 @@ final class Fallbacks {
         values.putIfAbsent(new Setting(key.path(), key.type().format(bytes), Origin.DEFAULT));
     }
 
-    /** True if there is a way to prove who one is: then whoever does not may not connect. */
+    /**
+     * True if an authentication method is configured, which denies anonymous clients by default.
+     */
     private static boolean checksClients(Values values) {
         return CHECKS.stream().anyMatch(key -> values.isGiven(key.path()))
                 || SourceKeys.anyAuthenticates(values)
@@ -130,7 +135,7 @@ final class Fallbacks {
         values.putIfAbsent(new Setting(ListenerKeys.BIND.path(name), bind, Origin.DEFAULT));
     }
 
-    /** The first label of the host's name, or {@code carillon} where that is no node name. */
+    /** The first label of the hostname, or {@code carillon} if that is not a valid node name. */
     private static String nameOf(String hostName) {
         String label = hostName.split("\\.", 2)[0];
         return NodeKeys.NAME_FORM.matcher(label).matches() ? label : "carillon";

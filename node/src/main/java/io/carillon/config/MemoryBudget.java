@@ -23,22 +23,22 @@ public record MemoryBudget(
     private static final long KIB = 1L << 10;
     private static final long MIB = 1L << 20;
 
-    /** With less the kernel may end a node whose clients ask for much. */
+    /** Below this, a loaded node may be OOM-killed. */
     private static final long TOTAL_BYTES_MIN = 384 * MIB;
 
-    /** Java's code, classes and threads; lib/memory.sh reckons with it, too. */
+    /** The JVM's code, classes and threads. lib/memory.sh uses the same figure. */
     private static final long FIXED_BYTES = 150 * MIB;
 
     private static final long STORE_BYTES_MAX = 64 * MIB;
     private static final long STORE_BYTES_MIN = 8 * MIB;
     private static final int STORE_PART = 10;
 
-    /** Buffers of the network get a part, and beyond this all that is left. */
+    /** Network buffers get a fraction of the remaining memory, or all of it beyond this size. */
     private static final long SMALL_BYTES = 512 * MIB;
 
     private static final int BUFFERS_PART = 4;
 
-    /** A heap that leaves nothing is what somebody has chosen: clients are served all the same. */
+    /** Clients are still served if the operator's heap size leaves no memory. */
     private static final long BUFFER_BYTES_MIN = 24 * MIB;
 
     private static final long SESSION_BYTES_MAX = 8_192 * MIB;
@@ -48,20 +48,20 @@ public record MemoryBudget(
     private static final int PACKET_PART = 8;
     private static final int WAITING_PART = 6;
 
-    /** From this heap on what waits in it has its usual bounds. */
+    /** From this heap size on, queues on the heap have their default limits. */
     private static final long HEAP_BYTES_USUAL = 1_024 * MIB;
 
-    /** More than anybody needs. */
+    /** A budget that limits nothing. */
     static final MemoryBudget PLENTY = of(1L << 40, 1L << 38);
 
-    /** That of this process. */
+    /** The budget of this process. */
     static MemoryBudget ofProcess() {
         OperatingSystemMXBean system =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         return of(system.getTotalMemorySize(), Runtime.getRuntime().maxMemory());
     }
 
-    /** Divides what is left beside a heap of that size. */
+    /** Divides the memory that remains beside the heap. */
     public static MemoryBudget of(long totalBytes, long heapBytes) {
         long left = Math.max(0, totalBytes - heapBytes - FIXED_BYTES);
         long buffers =
@@ -70,39 +70,45 @@ public record MemoryBudget(
         return new MemoryBudget(totalBytes, heapBytes, Math.min(heapBytes, buffers), store, store);
     }
 
-    /** {@code mqtt.outbound.maxBytes}: many slow clients have room in the buffers. */
+    /**
+     * The default of {@code mqtt.outbound.maxBytes}, which lets many slow clients fit into the
+     * buffers.
+     */
     long outboundBytes() {
         return Math.clamp(bufferBytes / SLOW_CLIENTS / KIB * KIB, 64 * KIB, MIB);
     }
 
-    /** {@code mqtt.sessions.maxBytes}: the heap has room for all else beside them. */
+    /** The default of {@code mqtt.sessions.maxBytes}, which leaves heap for everything else. */
     long sessionBytes() {
         return Math.min(SESSION_BYTES_MAX, Math.max(MIB, heapBytes / SESSIONS_PART / MIB * MIB));
     }
 
-    /** The most that {@code mqtt.maxPacketSize} can be: copies of a packet are made on its way. */
+    /** The upper bound of {@code mqtt.maxPacketSize}, which allows for copies of a packet. */
     long packetBytesMax() {
         return Math.max(KIB, bufferBytes / PACKET_PART / KIB * KIB);
     }
 
-    /** The same with these sizes, which somebody may have chosen. */
+    /** A copy with the configured storage sizes. */
     MemoryBudget withStore(long blockCache, long writeBuffers) {
         return new MemoryBudget(totalBytes, heapBytes, bufferBytes, blockCache, writeBuffers);
     }
 
-    /** What a bound in the heap is here that is of this size where there is much memory. */
+    /** Scales a default limit down for a small heap. */
     public long scaled(long bytes) {
         return heapBytes >= HEAP_BYTES_USUAL
                 ? bytes
                 : (long) ((double) bytes / HEAP_BYTES_USUAL * heapBytes);
     }
 
-    /** The same for what is refused beyond it. Copies share much of what they count. */
+    /**
+     * Scales down a limit that rejects messages. It is more generous, because the counted copies
+     * share memory.
+     */
     public long waitingBytesMax(long usual) {
         return Math.min(usual, heapBytes / WAITING_PART);
     }
 
-    /** The division in words, in whole MiB. */
+    /** Describes the budget, in whole MiB. */
     String describe() {
         return ("%d MiB = heap %d, network buffers %d, storage.blockCache %d, storage.writeBuffers %d, code,"
                         + " threads and other %d")
@@ -115,7 +121,7 @@ public record MemoryBudget(
                         otherBytes() / MIB);
     }
 
-    /** What is missing, if anything is. */
+    /** Warnings about insufficient memory. */
     List<String> warnings() {
         if (totalBytes < TOTAL_BYTES_MIN) {
             return List.of(
@@ -138,7 +144,7 @@ public record MemoryBudget(
         return List.of();
     }
 
-    /** What is left for code, classes, threads, TLS, and whatever the store reads and writes. */
+    /** The remainder for code, classes, threads, TLS and the store's I/O. */
     public long otherBytes() {
         return totalBytes - heapBytes - bufferBytes - blockCacheBytes - writeBufferBytes;
     }

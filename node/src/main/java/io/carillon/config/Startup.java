@@ -6,7 +6,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The action of a process after its arguments and its configuration are read. */
+/** What the process does after reading its arguments and configuration. */
 public sealed interface Startup {
     /** It runs a node. */
     record Run(EffectiveConfig effective) implements Startup {
@@ -16,10 +16,10 @@ public sealed interface Startup {
     }
 
     /**
-     * It goes on alone with shards of which the majority is gone for good, and ends.
+     * It recovers shards whose quorum is permanently lost, and exits.
      *
-     * @param gone the names of the nodes that are
-     * @param yes whether to do it, or only to say what would be done
+     * @param gone the names of the lost nodes
+     * @param yes false for a dry run
      */
     record RecoverAlone(CarillonConfig config, List<String> gone, boolean yes) implements Startup {
         public RecoverAlone {
@@ -28,9 +28,9 @@ public sealed interface Startup {
     }
 
     /**
-     * It takes the node out of its cluster, and ends.
+     * It takes the node out of its cluster, and exits.
      *
-     * @param yes whether to do it, or only to say what would be done
+     * @param yes false for a dry run
      */
     record MakeStandalone(CarillonConfig config, boolean yes) implements Startup {}
 
@@ -41,19 +41,19 @@ public sealed interface Startup {
     record VerifyBackup(CarillonConfig config, Path backup) implements Startup {}
 
     /**
-     * It would run a node, and ends with status 1 as its configuration is refused.
+     * It exits with status 1 instead of running a node, because the configuration is invalid.
      *
-     * @param cause for a log whose lines are JSON; in text it has been printed
+     * @param cause for a JSON log; in text format it has already been printed
      */
     record Refused(String cause) implements Startup {}
 
     /** It reads the files that the configuration names, and exits. */
     record Check(CarillonConfig config) implements Startup {}
 
-    /** It ends with that exit status; what was to be said has been printed. */
+    /** It exits with this status; its output has already been printed. */
     record Exit(int status) implements Startup {}
 
-    /** Does what the arguments ask for, up to the point where a node would be started. */
+    /** Executes the arguments, up to the point where a node would start. */
     static Startup of(
             List<String> arguments, ConfigReader reader, PrintStream out, PrintStream err) {
         boolean runs = false;

@@ -5,20 +5,20 @@ import io.carillon.config.schema.Types;
 import io.carillon.text.YamlText;
 import java.util.List;
 
-/** Writes keys as nested YAML, one after the other; keys of one parent must come together. */
+/** Writes keys as nested YAML. Keys with the same parent must be consecutive. */
 final class YamlWriter {
-    /** Selects the lines that begin with {@code #}, so that they show a key without setting it. */
+    /** Which lines are commented out, to show a key without setting it. */
     enum Style {
         ACTIVE,
         KEY_COMMENTED,
-        /** The name above the key too, but not the section. */
+        /** The key and the name above it, but not the section. */
         NAME_COMMENTED
     }
 
     private final StringBuilder out = new StringBuilder();
     private List<String> parents = List.of();
 
-    /** A line of comment at that depth. */
+    /** Writes a comment line at that depth. */
     void comment(int depth, String text) {
         out.append("  ".repeat(depth)).append("# ").append(text).append('\n');
     }
@@ -27,7 +27,7 @@ final class YamlWriter {
         out.append('\n');
     }
 
-    /** Opens what stands above the key, as far as it isn't open. */
+    /** Writes the key's parents that are not open yet. */
     void parents(String path, Style style) {
         List<String> segments = List.of(path.split("\\."));
         List<String> above = segments.subList(0, segments.size() - 1);
@@ -46,7 +46,7 @@ final class YamlWriter {
     }
 
     /**
-     * A key and its value below its parents, and a remark at the end of the line unless empty.
+     * Writes a key and its value, with an optional trailing comment.
      *
      * @param value in YAML, see {@link #value}
      */
@@ -62,10 +62,10 @@ final class YamlWriter {
     }
 
     /**
-     * A value as YAML in which text stays text: whoever reads it takes neither 0123 for a number
-     * nor off for a boolean.
+     * Formats a value as YAML. Text is quoted where needed, so that 0123 is not read as a number or
+     * off as a boolean.
      *
-     * @param text its form
+     * @param text the value's canonical text
      */
     static String value(Object value, String text) {
         boolean yesOrNo = value instanceof Boolean || value instanceof Enum<?>;

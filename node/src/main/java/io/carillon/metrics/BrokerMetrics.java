@@ -8,9 +8,8 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * The numbers of this node: where each is read. Whoever counts keeps its own cells, one set per
- * loop where it matters, and reading sums them up. A number without a source is not shown.
- * Immutable; any thread reads.
+ * The sources of this node's metrics. Components keep their own counters, per loop where contention
+ * matters, and a read sums them. A metric without a source is not exported. Immutable; any thread.
  */
 public final class BrokerMetrics {
     private final Map<Metric, LongSupplier> sources;
@@ -23,18 +22,18 @@ public final class BrokerMetrics {
         return new Builder();
     }
 
-    /** The number now, or 0 if it has no source. */
+    /** The current value, or 0 without a source. */
     public long value(Metric metric) {
         LongSupplier source = sources.get(metric);
         return source == null ? 0 : source.getAsLong();
     }
 
-    /** The numbers that have a source, in the order of the enum. */
+    /** The metrics that have a source, in enum order. */
     public Set<Metric> shown() {
         return Collections.unmodifiableSet(sources.keySet());
     }
 
-    /** The numbers that nobody gives; empty in a node that is wired completely. */
+    /** The metrics without a source; empty in a fully wired node. */
     public Set<Metric> missing() {
         EnumSet<Metric> missing = EnumSet.allOf(Metric.class);
         missing.removeAll(sources.keySet());
@@ -48,9 +47,9 @@ public final class BrokerMetrics {
         private Builder() {}
 
         /**
-         * Says where a number is read; the source is called from any thread, and doesn't block.
+         * Registers a source, which is called from any thread and must not block.
          *
-         * @throws IllegalArgumentException if the number has a source already
+         * @throws IllegalArgumentException if the metric already has a source
          */
         public Builder read(Metric metric, LongSupplier source) {
             if (sources.put(metric, source) != null) {

@@ -9,10 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/**
- * A histogram of durations: one of the node, or one for each of several things, told apart by a
- * label.
- */
+/** A histogram of durations, either one per node or one per label value. */
 public final class DurationTable implements Table {
     private static final String ONE = "";
 
@@ -22,10 +19,10 @@ public final class DurationTable implements Table {
     private final Supplier<Map<String, List<Durations>>> source;
 
     /**
-     * One for each of several things.
+     * One histogram per label value.
      *
      * @param shortName ends with its unit, {@code seconds}
-     * @param source what counts them, by the label's value; read from any thread, doesn't block
+     * @param source the counters by label value; read from any thread, and must not block
      */
     public DurationTable(
             String shortName,
@@ -38,7 +35,7 @@ public final class DurationTable implements Table {
         this.source = source;
     }
 
-    /** One of the node, counted in these parts. */
+    /** One histogram for the node, summed from these parts. */
     public DurationTable(String shortName, String help, Supplier<List<Durations>> parts) {
         this(shortName, help, ONE, () -> Map.of(ONE, parts.get()));
     }
@@ -49,7 +46,7 @@ public final class DurationTable implements Table {
         return List.of(new Family(name, "histogram", labels, help));
     }
 
-    /** All histograms, as they are now. */
+    /** A snapshot of all histograms. */
     HistogramSnapshot read(String nodeName) {
         HistogramSnapshot.Builder snapshot = HistogramSnapshot.builder().name(name).help(help);
         source.get()

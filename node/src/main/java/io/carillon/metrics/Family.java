@@ -3,10 +3,10 @@ package io.carillon.metrics;
 import java.util.List;
 
 /**
- * All numbers of one name, as Prometheus knows them.
+ * A Prometheus metric family.
  *
- * @param type as Prometheus calls it
- * @param labels beside {@code node}, which all have
+ * @param type the Prometheus type
+ * @param labels those other than {@code node}, which all metrics have
  */
 public record Family(String name, String type, List<String> labels, String help) {
 

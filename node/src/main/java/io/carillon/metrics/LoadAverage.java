@@ -1,8 +1,8 @@
 package io.carillon.metrics;
 
 /**
- * A counter's growth per minute, as a moving average in which older growth weighs less and less:
- * after the span a step in the rate has arrived by 63 %. Starts at 0. One thread.
+ * A counter's rate per minute, as an exponential moving average: after one span it has followed 63
+ * % of a step in the rate. Starts at 0. One thread.
  */
 final class LoadAverage {
     private static final double MINUTE_MILLIS = 60_000;
@@ -14,7 +14,7 @@ final class LoadAverage {
         this.spanMillis = spanMinutes * MINUTE_MILLIS;
     }
 
-    /** The average after the counter grew by so much in that time. */
+    /** Adds the counter's growth in that time, and returns the new average. */
     double next(long growth, long elapsedMillis) {
         if (elapsedMillis > 0) {
             double now = growth * MINUTE_MILLIS / elapsedMillis;

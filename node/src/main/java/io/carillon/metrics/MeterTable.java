@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers that a node has for each of several things, such as its peers: one row for each, told
- * apart by a label. Rows come and go with the things. All numbers of a page are of one reading.
+ * Metrics with one row per label value, such as per peer. Rows appear and disappear with their
+ * source. Each scrape reads the source once.
  *
- * @param <T> what is read of each thing
+ * @param <T> the data of one row
  */
 public final class MeterTable<T> implements Table {
     private record Column<T>(
@@ -33,17 +33,17 @@ public final class MeterTable<T> implements Table {
     private volatile Map<String, T> latest = Map.of();
 
     /**
-     * A table without columns.
+     * Creates a table without columns.
      *
-     * @param label of each row
-     * @param source all rows by the label's value; bounded; read from any thread, and doesn't block
+     * @param label the label that identifies a row
+     * @param source a bounded map of rows by label value; read from any thread, and must not block
      */
     public MeterTable(String label, Supplier<Map<String, T>> source) {
         this.label = label;
         this.source = source;
     }
 
-    /** Adds a column. Before the table is shown. */
+    /** Adds a column. Call it before the table is exported. */
     public MeterTable<T> with(Metric.Kind kind, String name, String help, ToLongFunction<T> value) {
         columns.add(new Column<>(kind, "carillon." + name, Tags.empty(), help, value::applyAsLong));
         return this;
@@ -61,7 +61,7 @@ public final class MeterTable<T> implements Table {
         return this;
     }
 
-    /** Adds a column that another label tells from others of its name. */
+    /** Adds a column that shares its name with others, and differs by a second label. */
     public MeterTable<T> with(
             Metric.Kind kind,
             String name,
@@ -88,7 +88,7 @@ public final class MeterTable<T> implements Table {
                 .toList();
     }
 
-    /** Reads all rows, and has the registry show these. One thread at a time. */
+    /** Reads all rows, and updates the registry to match. One thread at a time. */
     void read(MeterRegistry registry) {
         Map<String, T> now = source.get();
         latest = now;

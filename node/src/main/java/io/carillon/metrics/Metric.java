@@ -6,7 +6,7 @@ import static io.carillon.metrics.Metric.Kind.GAUGE;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The numbers of a node, by the name under which they are shown. */
+/** The metrics of a node, with their exported names. */
 public enum Metric {
     CONNECTIONS(
             GAUGE,
@@ -464,13 +464,13 @@ public enum Metric {
 
     /** The kind of a metric. */
     public enum Kind {
-        /** Only grows, from 0 at the start of the process. */
+        /** Only increases, from 0 at process start. */
         COUNTER,
         /** Goes up and down. */
         GAUGE
     }
 
-    /** All that counts messages which did not reach a subscriber. */
+    /** The counters of messages that did not reach a subscriber. */
     public static final List<Metric> DROPPED =
             List.of(
                     DROPPED_QUEUE_FULL,
@@ -488,7 +488,7 @@ public enum Metric {
     private final String labelValue;
     private final String help;
 
-    /** A sum for {@code $SYS}: Prometheus gets its parts by tables. */
+    /** A total for {@code $SYS}. Prometheus gets its parts from tables. */
     Metric(String help) {
         this(COUNTER, "", help);
     }
@@ -509,27 +509,27 @@ public enum Metric {
         return kind;
     }
 
-    /** Whether it is a sum of what is shown in parts. */
+    /** Whether it is a total whose parts are exported separately. */
     boolean isSum() {
         return shortName.isEmpty();
     }
 
-    /** How Prometheus knows it; not for sums. */
+    /** Its Prometheus family. Not for totals. */
     public Family family() {
         return Family.of(kind, fullName(), label.isEmpty() ? List.of() : List.of(label), help);
     }
 
-    /** All names that have numbers of this enum. */
+    /** The Prometheus families of this enum. */
     public static List<Family> families() {
         return Stream.of(values()).filter(m -> !m.isSum()).map(Metric::family).distinct().toList();
     }
 
-    /** The name with dots, which Prometheus shows with underscores and a counter's suffix. */
+    /** The dotted name. Prometheus exports it with underscores, and a suffix for counters. */
     String fullName() {
         return "carillon." + shortName;
     }
 
-    /** The label that tells it from others of the same name, or empty. */
+    /** The label that distinguishes metrics of the same name, or empty. */
     String label() {
         return label;
     }

@@ -19,9 +19,9 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** The node's numbers, and those of the Java process, in Prometheus' text format. Any thread. */
+/** The node's and the JVM's metrics in the Prometheus text format. Any thread. */
 public final class PrometheusPage implements AutoCloseable {
-    /** What {@link #text} is. */
+    /** The content type of {@link #text}. */
     public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
     private final PrometheusMeterRegistry registry =
@@ -31,7 +31,7 @@ public final class PrometheusPage implements AutoCloseable {
     private final String nodeName;
     private final List<MeterTable<?>> tables = new ArrayList<>();
 
-    /** Kept here, as the registry does not. */
+    /** Strong references, since the registry holds only weak ones. */
     private final List<LongSupplier> sources = new ArrayList<>();
 
     public PrometheusPage(BrokerMetrics metrics, String nodeName, String version) {
@@ -52,7 +52,7 @@ public final class PrometheusPage implements AutoCloseable {
         new UptimeMetrics().bindTo(registry);
     }
 
-    /** What runs here, told by its version. */
+    /** The build information, labelled by version. */
     public static MeterTable<Integer> build(Supplier<Map<String, Integer>> versions) {
         return new MeterTable<>("version", versions)
                 .with(
@@ -64,7 +64,7 @@ public final class PrometheusPage implements AutoCloseable {
                         one -> one);
     }
 
-    /** Shows a table, too, from now on. */
+    /** Adds a table. */
     public synchronized void show(Table table) {
         switch (table) {
             case MeterTable<?> meters -> tables.add(meters);
@@ -73,7 +73,7 @@ public final class PrometheusPage implements AutoCloseable {
         }
     }
 
-    /** Everything, as it is now. */
+    /** Scrapes all metrics. */
     public synchronized String text() {
         tables.forEach(table -> table.read(registry));
         return registry.scrape(CONTENT_TYPE);
@@ -85,7 +85,7 @@ public final class PrometheusPage implements AutoCloseable {
         return Samples.of(registry.getPrometheusRegistry().scrape());
     }
 
-    /** Shows a number that has its source late. */
+    /** Adds a metric, also if its source is created after this page. */
     public synchronized void show(Metric metric, LongSupplier source) {
         sources.add(source);
         Tags tags =

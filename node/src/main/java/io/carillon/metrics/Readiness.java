@@ -8,9 +8,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node's readiness to serve clients, with the reasons against it; and what it does not do
- * though it is ready. A reason is set and cleared by whoever knows of it, under a name of its own.
- * Any thread.
+ * Whether the node is ready to serve clients, the reasons if it is not, and warnings that do not
+ * affect readiness. Each component sets and clears its reason under its own name. Any thread.
  */
 public final class Readiness {
     private final ConcurrentSkipListMap<String, String> reasons = new ConcurrentSkipListMap<>();
@@ -44,15 +43,15 @@ public final class Readiness {
         reasons.put(name, reason);
     }
 
-    /** That reason is no more. */
+    /** Clears that reason. */
     public void ready(String name) {
         reasons.remove(name);
     }
 
     /**
-     * Ready, but for something that sending clients elsewhere would not mend.
+     * Reports a problem that sending clients to another node would not solve.
      *
-     * @param warning null once that is over
+     * @param warning null to clear it
      */
     public void warn(String name, @Nullable String warning) {
         if (warning == null) {
@@ -62,7 +61,7 @@ public final class Readiness {
         }
     }
 
-    /** What operators should know though the node serves clients; usually empty. */
+    /** The problems that do not affect readiness; usually empty. */
     public List<String> warnings() {
         return Stream.concat(warnings.values().stream(), clusterProblems().stream()).toList();
     }

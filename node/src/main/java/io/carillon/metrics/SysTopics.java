@@ -29,8 +29,8 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * The broker's own topics: what Mosquitto publishes under {@code $SYS/broker}, under the same
- * names, from this node's numbers. One thread asks for them at each tick.
+ * This node's {@code $SYS/broker} topics, with the same names as in Mosquitto. One thread reads
+ * them at each tick.
  */
 public final class SysTopics {
     private static final String ROOT = "$SYS/broker/";
@@ -45,7 +45,7 @@ public final class SysTopics {
     private long clientsMax;
     private long heapMax;
 
-    /** A counter under {@code load}, with what it was at the last tick. */
+    /** A counter under {@code load}, with its value at the last tick. */
     private static final class Load {
         final String name;
         final LongSupplier counter;
@@ -60,9 +60,9 @@ public final class SysTopics {
     }
 
     /**
-     * The topics of a node that starts now.
+     * Starts counting.
      *
-     * @param nowMillis any clock that does not jump; the same one at each tick
+     * @param nowMillis a monotonic clock, the same as for each tick
      */
     public SysTopics(
             BrokerMetrics metrics, LongSupplier usedHeapBytes, String version, long nowMillis) {
@@ -82,7 +82,7 @@ public final class SysTopics {
         load("connections", CONNECTS_ACCEPTED);
     }
 
-    /** Topic and payload of each, as they are now; always the same topics in the same order. */
+    /** The current payloads by topic; always the same topics in the same order. */
     public Map<String, String> tick(long nowMillis) {
         Map<String, String> topics = new LinkedHashMap<>();
         topics.put(ROOT + "version", "carillon version " + version);

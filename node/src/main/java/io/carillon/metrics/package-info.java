@@ -1,7 +1,7 @@
 /**
- * What the node tells about itself: numbers in Prometheus' format, the topics under {@code $SYS},
- * and whether it is alive and ready. Whoever does the work counts it; {@link
- * io.carillon.metrics.Metric} gives each number its name, and the wiring says where it is read.
+ * Monitoring: Prometheus metrics, the {@code $SYS} topics, liveness and readiness. Each component
+ * keeps its own counters. {@link io.carillon.metrics.Metric} names them, and the node's wiring
+ * registers their sources.
  */
 @NullMarked
 package io.carillon.metrics;

@@ -4,18 +4,18 @@ import io.carillon.sink.api.TargetSetup;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** This node can't use a queue any more: another one leads it, or it was deleted. */
+/** This node can no longer use a queue, because another node leads it or it was deleted. */
 final class QueueLost extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** A leadership that ends may leave a call without an answer. */
+    /** A call may never complete if the leadership ends. */
     private static final long ANSWER_MILLIS_MAX = 15_000;
 
     QueueLost(String reason) {
         super(reason, null, false, false);
     }
 
-    /** The answer of a shard. */
+    /** Waits for a shard's response. */
     static <T> T await(SinkRuntime runtime, CompletableFuture<T> answer)
             throws QueueLost, InterruptedException {
         if (!runtime.await(answer, ANSWER_MILLIS_MAX)) {

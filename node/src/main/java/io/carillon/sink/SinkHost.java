@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** This broker, as its sinks use it beside their queues. */
+/** What sinks need from the broker, apart from their queues. */
 @AnyThread
 public interface SinkHost {
     FeatureLevel features();
@@ -19,12 +19,12 @@ public interface SinkHost {
      */
     boolean rehearsal();
 
-    /** Routes a message of the broker's own; completes once it is stored, or can't be. */
+    /** Publishes as the broker. Completes once the message is stored or has failed. */
     CompletableFuture<PublishOutcome> publish(Publication publication);
 
     /**
-     * The queues that other nodes lead, by their client ids, each with the number of its sink's
-     * queues. Blocks. Empty if they can't be asked at all; a node that does not answer is left out.
+     * The queues that other nodes lead, by client ID, each with its sink's queue count. Blocks.
+     * Empty if the cluster cannot be queried; a node that does not respond is omitted.
      */
     Optional<Map<String, Integer>> queuesElsewhere();
 }

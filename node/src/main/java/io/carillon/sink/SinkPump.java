@@ -36,7 +36,7 @@ import org.slf4j.event.Level;
 final class SinkPump {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.sink");
 
-    /** After so long without a message the pump looks whether it is still wanted. */
+    /** How often an idle pump checks whether it should stop. */
     private static final long IDLE_MILLIS = 250;
 
     private final SinkSetup sink;
@@ -61,9 +61,7 @@ final class SinkPump {
      */
     private boolean mayReconnect = true;
 
-    /**
-     * @param wanted the queue as it is made if it isn't there
-     */
+    /** Creates a pump; {@code wanted} describes the queue to create if it does not exist. */
     SinkPump(SinkSetup sink, SinkSession wanted) {
         this.sink = sink;
         this.queues = sink.queues().inOneLeadership();
@@ -78,7 +76,7 @@ final class SinkPump {
                         sink.runtime()::nanoTime);
     }
 
-    /** Has it end once what is being written is done. Any thread. */
+    /** Stops after the current write. Any thread. */
     void stop() {
         stopped.complete(true);
     }
@@ -120,7 +118,7 @@ final class SinkPump {
         }
     }
 
-    /** One connection to the target, and the pause after its failure. */
+    /** Runs one connection to the target, and backs off after it fails. */
     private void connect() throws QueueLost, InterruptedException {
         long delayMillis;
         boolean connected = false;
@@ -150,7 +148,7 @@ final class SinkPump {
         sleep(delayMillis);
     }
 
-    /** Goes on where the target is, if it is at a message of this queue. */
+    /** Resumes at the target's position, if that matches a message in this queue. */
     private void resume(SinkTarget target) throws IOException, QueueLost, InterruptedException {
         // A deposed leader lacks the newest messages, and would misread the position.
         if (target.isTransactional()) {
@@ -161,7 +159,7 @@ final class SinkPump {
             checkForLoss(stored, verifiedEnd);
             removeBelow(target, verifiedEnd);
         }
-        // A write that failed is not mended by connecting: then the next one tells.
+        // Reconnecting does not prove that a failed write is fixed; the next write does.
         if (sink.status().condition(session.index()).isEmpty() || backlog.read(0, 1).isEmpty()) {
             works();
         }
@@ -255,9 +253,7 @@ final class SinkPump {
                 queues.passedOn(session, messages.stream().map(SinkMessage::queued).toList()));
     }
 
-    /**
-     * The oldest messages, once the batch is full or old enough; none after a while without any.
-     */
+    /** The oldest messages, once the batch is full or old enough. Empty after an idle timeout. */
     private List<SinkMessage> nextBatch() throws QueueLost, InterruptedException {
         long waiting = awaitMessages();
         if (waiting == 0) {

@@ -15,7 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** A configured sink with what all of its queues share. */
+/** A configured sink, with what its queues share. */
 record SinkSetup(
         Definition<SinkConfig> definition,
         SinkStatus status,
@@ -41,7 +41,7 @@ record SinkSetup(
                 .toList();
     }
 
-    /** The queue as it would be if it were new. */
+    /** The initial state of a new queue. */
     SinkSession newSession(int index, int parallel) {
         String queueId = HexFormat.of().toHexDigits(runtime.random().nextLong());
         return new SinkSession(

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** The numbers and problems of one sink at this node, for operators and metrics. */
+/** The counters and problems of one sink on this node, for operators and metrics. */
 @AnyThread
 public final class SinkStatus {
     final LongAdder passed = new LongAdder();
@@ -26,10 +26,10 @@ public final class SinkStatus {
     private final SkipRequests skips = new SkipRequests();
 
     /**
-     * How a queue's connection to the target stands.
+     * The state of a queue's connection to the target.
      *
-     * @param problem why it does not work; empty if it does
-     * @param sinceMillis since when it works, or does not
+     * @param problem why it fails; empty if it works
+     * @param sinceMillis since when it has been working or failing
      */
     public record Condition(String problem, long sinceMillis) {
         public boolean works() {
@@ -73,7 +73,7 @@ public final class SinkStatus {
         return refused.sum();
     }
 
-    /** The queues that this node leads, as of the last look. */
+    /** The queues that this node leads, as of the last poll. */
     public List<SinkQueueInfo> queues() {
         return queues;
     }
@@ -82,7 +82,9 @@ public final class SinkStatus {
         return oldestAgeMillis;
     }
 
-    /** Of a queue; empty before the first try has ended, and while another node passes it on. */
+    /**
+     * The state of a queue; empty until the first attempt ends, and while another node leads it.
+     */
     public Optional<Condition> condition(int index) {
         return Optional.ofNullable(conditions.get(index));
     }
@@ -121,7 +123,7 @@ public final class SinkStatus {
         conditions.remove(index);
     }
 
-    /** From the one thread that looks at the queues. */
+    /** Called by the one thread that polls the queues. */
     void seen(List<SinkQueueInfo> now, long nowMillis) {
         for (SinkQueueInfo queue : now) {
             dropped.add(growth(queue, SinkQueueInfo::dropped));
@@ -137,7 +139,7 @@ public final class SinkStatus {
                         .orElse(0);
     }
 
-    /** A leadership counts from 0. */
+    /** The counters restart at 0 with each leadership. */
     private long growth(SinkQueueInfo queue, ToLongFunction<SinkQueueInfo> count) {
         long before =
                 queues.stream()

@@ -1,6 +1,6 @@
 /**
- * Sinks: what is acknowledged goes on to Kafka, PostgreSQL or a web service. A sink keeps nothing
- * itself: its queues are durable sessions, and the node that leads one passes it on. Read {@link
+ * Sinks forward acknowledged messages to Kafka, PostgreSQL or a web service. A sink's queues are
+ * durable sessions, and the node that leads a queue forwards it. Start with {@link
  * io.carillon.sink.SinkPump}, then {@link io.carillon.sink.Sinks}.
  */
 @NullMarked

@@ -6,7 +6,7 @@ import io.carillon.config.schema.Types;
 import io.carillon.config.schema.Units;
 import java.nio.file.Path;
 
-/** The keys {@code acl.*}: what clients may do. */
+/** The keys {@code acl.*}, for authorization. */
 public final class AclKeys {
     public static final KeyGroup KEYS = new KeyGroup();
 

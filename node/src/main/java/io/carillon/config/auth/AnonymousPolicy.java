@@ -2,13 +2,13 @@ package io.carillon.config.auth;
 
 /** The policy for clients without credentials. */
 public enum AnonymousPolicy {
-    /** All. */
+    /** Accepts them. */
     TRUE,
-    /** None. */
+    /** Rejects them. */
     FALSE,
     /**
-     * Those whose connection has a loopback address at both ends, but neither web pages of other
-     * hosts, for which a browser connects, nor clients that a proxy passes on.
+     * Accepts connections with a loopback address at both ends, except from web pages of other
+     * hosts and through proxies.
      */
     LOOPBACK
 }

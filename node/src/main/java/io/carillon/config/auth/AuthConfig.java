@@ -82,12 +82,12 @@ public record AuthConfig(
                 SourceKeys.from(values, problems));
     }
 
-    /** True if clients can prove who they are by something other than a certificate. */
+    /** True if clients can authenticate by something other than a certificate. */
     public boolean knowsUsers() {
         return passwords.isPresent() || !issuers.isEmpty() || hasLoginService();
     }
 
-    /** True if somebody who has proven to be a user can come under another's client id. */
+    /** True if an authenticated user can connect with another user's client ID. */
     public boolean leavesClientIdsFree() {
         return clientId == ClientIdPolicy.ANY
                 && (passwords.isPresent()

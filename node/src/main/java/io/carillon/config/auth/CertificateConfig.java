@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * The meaning of clients' certificates, where a listener asks for them.
+ * How client certificates are interpreted.
  *
- * @param userName what names the user; NONE if something else has to say who it is
- * @param clientId what the client id has to be; NONE for any
+ * @param userName the field with the user name; NONE if another method identifies the user
+ * @param clientId the field that the client ID must equal; NONE for any
  */
 public record CertificateConfig(CertificateName userName, CertificateName clientId) {
     public static final KeyGroup KEYS = new KeyGroup();

@@ -2,15 +2,15 @@ package io.carillon.config.auth;
 
 /** A name in a client's certificate. */
 public enum CertificateName {
-    /** Nothing. */
+    /** No field. */
     NONE,
     /** The common name of its subject. */
     CN,
-    /** The whole subject, as RFC 2253 writes it. */
+    /** The whole subject, in RFC 2253 format. */
     DN,
     /** An alternative name that is a host name. */
     SAN_DNS,
-    /** An alternative name that is a mail address. */
+    /** An alternative name that is an email address. */
     SAN_EMAIL,
     /** An alternative name that is a URI. */
     SAN_URI

@@ -2,10 +2,10 @@ package io.carillon.config.auth;
 
 /** The policy that ties client ids to users. */
 public enum ClientIdPolicy {
-    /** All that no other user has. */
+    /** Any client ID that no other user has. */
     ANY,
-    /** Its user name. */
+    /** The user name. */
     USER,
-    /** Its user name, also with more behind a character that is neither letter nor digit. */
+    /** The user name, optionally with a suffix that starts with a non-alphanumeric character. */
     USER_PREFIX
 }

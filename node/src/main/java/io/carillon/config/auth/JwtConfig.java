@@ -66,7 +66,7 @@ public record JwtConfig(
         return introspection.flatMap(IntrospectionConfig::jwts).orElse(false);
     }
 
-    /** What is allowed and probably not meant. */
+    /** Warnings about settings that are valid, but probably unintended. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         if (audiences.isEmpty()) {
@@ -111,11 +111,11 @@ public record JwtConfig(
     }
 
     /**
-     * The names of claims; a dot leads into an object.
+     * The names of claims; a dot selects a nested member.
      *
-     * @param clientId says the only client id that the token is for
-     * @param publish says the only topics that its client may publish to
-     * @param subscribe says the only topics that its client may subscribe to
+     * @param clientId restricts the token to one client ID
+     * @param publish restricts the topics to publish to
+     * @param subscribe restricts the topics to subscribe to
      */
     public record Claims(
             String userName,

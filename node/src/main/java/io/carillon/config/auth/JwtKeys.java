@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The keys {@code auth.jwt.*}, and what must hold between them. */
+/** The keys {@code auth.jwt.*}, and their validation. */
 public final class JwtKeys {
     public static final String SECTION = "auth.jwt";
     private static final String PREFIX = SECTION + ".";
@@ -314,7 +314,10 @@ public final class JwtKeys {
         return place.contains("://");
     }
 
-    /** Whoever sets the issuer and no keys believes that tokens are checked. */
+    /**
+     * Rejects JWT settings without keys, because the operator would assume that tokens are
+     * verified.
+     */
     private static void refuseWithoutKeys(Values values, Problems problems) {
         for (Key<?> key : KEYS.all()) {
             if (key.standard() == null && values.isGiven(key.path())) {
@@ -352,7 +355,7 @@ public final class JwtKeys {
         }
     }
 
-    /** A key without its algorithms verifies nothing, and the other way round. */
+    /** A key requires a matching algorithm, and vice versa. */
     private static void together(
             Key<?> key, boolean algorithm, String such, Values values, Problems problems) {
         if (values.isGiven(key.path()) != algorithm) {

@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Users with passwords.
+ * Password authentication.
  *
- * @param file of lines USER:HASH
+ * @param file has lines of USER:HASH
  */
 public record PasswordConfig(Path file) {
     public static final KeyGroup KEYS = new KeyGroup();

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A service of the administrator's that decides who may connect.
+ * An external service that authenticates clients.
  *
- * @param headerFile holds a header by which the broker proves itself
- * @param callsMax at once; more wait
- * @param cacheMillis for which an answer is remembered; 0 for not at all
- * @param cacheEntriesMax answers that are remembered
+ * @param headerFile has the header with which the broker authenticates itself
+ * @param callsMax the concurrent calls; further ones wait
+ * @param cacheMillis how long a response is cached; 0 disables the cache
+ * @param cacheEntriesMax the size of the cache
  */
 public record WebhookConfig(
         RemoteConfig service,
@@ -40,11 +40,11 @@ public record WebhookConfig(
         NEVER
     }
 
-    /** The policy for clients while the service gives no answer. */
+    /** The policy for clients while the service does not respond. */
     public enum Silence {
-        /** It is not let in. */
+        /** Rejects the client. */
         DENY,
-        /** The next check decides; without one it is anonymous. */
+        /** The next method decides; without one, the client is anonymous. */
         NEXT
     }
 

@@ -36,7 +36,7 @@ public record BridgeConfig(
         public static final Rate UNLIMITED = new Rate(0, 0);
     }
 
-    /** The most that {@code inflightMax} can be. */
+    /** The upper bound of {@code inflightMax}. */
     public static final int INFLIGHT_MAX = 1_000;
 
     /** The local filters whose messages it forwards. */

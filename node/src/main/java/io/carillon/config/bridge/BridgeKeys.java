@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The keys {@code bridges.NAME.*} and what must hold among them. */
+/** The keys {@code bridges.NAME.*}, and their validation. */
 public final class BridgeKeys {
     static final KeyGroup KEYS = new KeyGroup();
 
@@ -179,7 +179,7 @@ public final class BridgeKeys {
 
     private BridgeKeys() {}
 
-    /** The bridges, in the order in which they are given. */
+    /** The bridges, in configuration order. */
     public static Map<String, BridgeConfig> from(Values values, Problems problems) {
         Map<String, BridgeConfig> bridges = new LinkedHashMap<>();
         for (String name : values.names("bridges")) {
@@ -261,7 +261,7 @@ public final class BridgeKeys {
                                 values.isGiven(RETRY_MAX.path(name)))));
     }
 
-    /** The same at all nodes of a cluster, since the bridge may be at any of them. */
+    /** Equal on all nodes of a cluster, since any of them may run the bridge. */
     private static String clientId(String name, Values values) {
         Key<String> owner = values.get(ClusterKeys.ENABLED) ? ClusterKeys.NAME : NodeKeys.NAME;
         return values.get(owner) + "-" + name;

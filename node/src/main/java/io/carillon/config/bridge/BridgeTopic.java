@@ -11,21 +11,18 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A topic that a bridge passes on, written as Mosquitto's {@code topic} lines are: {@code PATTERN
- * [out | in | both [QOS [LOCAL-PREFIX REMOTE-PREFIX]]]}, with {@code ""} for what is empty.
+ * A topic that a bridge forwards, in the syntax of Mosquitto's {@code topic} lines: {@code PATTERN
+ * [out | in | both [QOS [LOCAL-PREFIX REMOTE-PREFIX]]]}, with {@code ""} for an empty field.
  *
- * @param pattern what follows the prefix, with wildcards; empty for the one topic that each prefix
- *     is
- * @param qos the highest QoS at which messages pass, 0 to 2
- * @param localPrefix what topics begin with at this broker; without wildcards, may be empty
- * @param remotePrefix what they begin with at the other one
+ * @param pattern what follows the prefix, with wildcards; empty if each prefix is a whole topic
+ * @param qos the highest QoS at which messages are forwarded
  */
 public record BridgeTopic(
         String pattern, Direction direction, int qos, String localPrefix, String remotePrefix) {
 
-    /** From where to where. */
+    /** The direction of forwarding. */
     public enum Direction {
-        /** From this broker to the other one. */
+        /** From the local broker to the remote one. */
         OUT,
         IN,
         BOTH
@@ -60,12 +57,12 @@ public record BridgeTopic(
                 }
             };
 
-    /** True if messages of this broker go to the other one. */
+    /** True if local messages are forwarded to the remote broker. */
     public boolean isOut() {
         return direction != Direction.IN;
     }
 
-    /** True if messages of the other broker come to this one. */
+    /** True if remote messages are forwarded to the local broker. */
     public boolean isIn() {
         return direction != Direction.OUT;
     }
@@ -92,7 +89,7 @@ public record BridgeTopic(
             return "";
         }
         if (words[index].startsWith("\"") || words[index].endsWith("\"")) {
-            // It would be a topic with quotes in its name, of which no message ever comes.
+            // The quotes would become part of the topic, which would never match.
             throw new InvalidValue(
                     "write " + quote(words[index].replace("\"", "")) + " without double quotes");
         }
@@ -148,7 +145,7 @@ public record BridgeTopic(
         return word.isEmpty() ? EMPTY : word;
     }
 
-    /** The text that {@link #parse} reads as this again. */
+    /** The inverse of {@link #parse}. */
     @Override
     public String toString() {
         String line = orEmpty(pattern) + " " + lower(direction) + " " + qos;

@@ -66,7 +66,7 @@ public record AddressConfig(
         return publicAddress.orElse(bind);
     }
 
-    /** Where other nodes send messages; its port is 0 if any free one is bound. */
+    /** The address for messages from other nodes. Its port is 0 if any free port is bound. */
     public BindAddress peer() {
         return peerPublicAddress.orElse(peerBind);
     }

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The keys {@code cluster.*} and what must hold among them. On a standalone node only {@link
- * #SHARDS} counts; the rest is neither checked nor used.
+ * The keys {@code cluster.*}, and their validation. A standalone node uses only {@link #SHARDS},
+ * and ignores the rest.
  */
 public final class ClusterKeys {
     public static final KeyGroup KEYS = new KeyGroup();
@@ -182,7 +182,7 @@ public final class ClusterKeys {
         PeerTlsConfig.check(values, problems);
     }
 
-    /** What is allowed and probably not meant: one sentence each. */
+    /** Warnings about settings that are valid, but probably unintended. */
     public static List<String> warnings(
             int size,
             AddressConfig addresses,

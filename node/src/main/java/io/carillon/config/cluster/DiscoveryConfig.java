@@ -7,9 +7,10 @@ import java.util.List;
 public sealed interface DiscoveryConfig {
 
     /**
-     * It asks those at these addresses, which need not be all and may name the node itself.
+     * A static list, which may be incomplete and may include this node.
      *
-     * @param addresses their {@code cluster.bind}; empty for a node that waits for others to come
+     * @param addresses the nodes' {@code cluster.bind}; empty for a node that waits for others to
+     *     connect
      */
     record Seeds(List<BindAddress> addresses) implements DiscoveryConfig {
         public Seeds {
@@ -18,22 +19,22 @@ public sealed interface DiscoveryConfig {
     }
 
     /**
-     * It looks up a name that stands for the addresses of all nodes.
+     * A DNS name that resolves to all nodes.
      *
-     * @param port of {@code cluster.bind} at all of them
+     * @param port the port of {@code cluster.bind} on all nodes
      */
     record Dns(String name, int port) implements DiscoveryConfig {}
 
     /**
-     * It asks the Kubernetes API for the endpoints of a service.
+     * The endpoints of a Kubernetes service.
      *
-     * @param port of {@code cluster.bind} at all of them
-     * @param url of the API
+     * @param port the port of {@code cluster.bind} on all nodes
+     * @param url the Kubernetes API
      */
     record Kubernetes(String namespace, String service, int port, String url)
             implements DiscoveryConfig {}
 
-    /** True if all nodes that it finds are on this host, as far as its text tells. */
+    /** True if it can find only local nodes, judged without resolving names. */
     default boolean isThisHost() {
         return switch (this) {
             case Seeds(List<BindAddress> seeds) -> seeds.stream().allMatch(BindAddress::isLoopback);

@@ -11,9 +11,9 @@ import io.carillon.config.schema.Values;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The keys of {@link DiscoveryConfig}, and which of them go together. */
+/** The keys of {@link DiscoveryConfig}, and their validation. */
 public final class DiscoveryKeys {
-    /** The ways to find others. */
+    /** The discovery methods. */
     enum Mode {
         SEEDS,
         DNS,
@@ -101,7 +101,7 @@ public final class DiscoveryKeys {
 
     private DiscoveryKeys() {}
 
-    /** Nobody to ask, if what is needed is missing. */
+    /** Returns an empty seed list if required keys are missing. */
     public static DiscoveryConfig from(Values values) {
         int port = AddressConfig.from(values).member().port();
         Mode way = values.get(WAY);
@@ -152,7 +152,7 @@ public final class DiscoveryKeys {
         return needed.stream().filter(key -> !values.isGiven(key.path())).toList();
     }
 
-    /** The keys of one way that have no default. */
+    /** The keys of one method that have no default. */
     private static List<Key<?>> keys(Mode way) {
         return switch (way) {
             case SEEDS -> List.of(SEEDS);

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * With what nodes prove themselves to each other; all files are PEM.
+ * Mutual TLS between nodes. All files are PEM.
  *
- * @param certificate this node's, with the chain that leads to the authority
- * @param authority that signs the certificates of nodes and nothing else
+ * @param certificate this node's certificate chain
+ * @param authority a CA that signs only node certificates
  */
 public record PeerTlsConfig(
         Path certificate,
@@ -59,7 +59,7 @@ public record PeerTlsConfig(
                     "false",
                     "Also accept nodes without TLS; only for enabling or disabling TLS by rolling restarts");
 
-    /** Those that belong together. */
+    /** These must be set together. */
     static final List<Key<Path>> FILES = List.of(CERTIFICATE, PRIVATE_KEY, AUTHORITY);
 
     /** Empty unless all are given. */

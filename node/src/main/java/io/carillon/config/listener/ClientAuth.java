@@ -1,11 +1,11 @@
 package io.carillon.config.listener;
 
-/** A TLS listener's demand for client certificates. */
+/** Whether a TLS listener requests client certificates. */
 public enum ClientAuth {
-    /** It does not ask. */
+    /** It does not request one. */
     NONE,
-    /** It asks, and serves clients without one as anonymous. */
+    /** It requests one, and treats clients without one as anonymous. */
     OPTIONAL,
-    /** It refuses clients without one that its authority signed. */
+    /** It rejects clients without a certificate from its CA. */
     REQUIRED
 }

@@ -29,10 +29,7 @@ public record ListenerConfig(
         return paths.contains(ANY_PATH) ? "/mqtt" : paths.getFirst();
     }
 
-    /**
-     * True if it, or its proxies, ask clients for a certificate, so that they can connect without a
-     * password.
-     */
+    /** True if it or its proxies request client certificates, which can replace a password. */
     public boolean asksForCertificates() {
         return proxy.isPresent() && proxy.get().certificates()
                 || tls.isPresent() && tls.get().clientAuth() != ClientAuth.NONE;

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The keys {@code listeners.NAME.*} and what must hold among them. */
+/** The keys {@code listeners.NAME.*}, and their validation. */
 public final class ListenerKeys {
     static final KeyGroup KEYS = new KeyGroup();
 
@@ -66,7 +66,7 @@ public final class ListenerKeys {
 
     private ListenerKeys() {}
 
-    /** The listeners, in the order in which they are given. */
+    /** The listeners, in configuration order. */
     public static Map<String, ListenerConfig> from(Values values, Problems problems) {
         Map<String, ListenerConfig> listeners = new LinkedHashMap<>();
         Map<BindAddress, String> streams = new HashMap<>();
@@ -78,7 +78,7 @@ public final class ListenerKeys {
             }
             listeners.put(name, listener.get());
             BindAddress bind = listener.get().bind();
-            // TCP and UDP have ports of their own.
+            // TCP and UDP ports do not conflict.
             Map<BindAddress, String> names =
                     listener.get().type().isDatagram() ? datagrams : streams;
             String other = bind.port() == 0 ? null : names.putIfAbsent(bind, name);

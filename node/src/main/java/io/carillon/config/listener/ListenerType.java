@@ -31,7 +31,7 @@ public enum ListenerType {
         return webSocket;
     }
 
-    /** True if clients send datagrams and open no connection. */
+    /** True if clients use UDP. */
     public boolean isDatagram() {
         return this == MQTTSN || this == MQTTSNS;
     }

@@ -163,7 +163,7 @@ public record MqttSnConfig(
                 values.get(ADVERTISE_INTERVAL));
     }
 
-    /** What stands before each first equals sign, with what stands behind it. */
+    /** Parses a list of {@code name=value}, split at the first equals sign. */
     private static Map<String, String> pairs(
             Key<List<String>> key, Values values, Problems problems) {
         Map<String, String> pairs = new LinkedHashMap<>();

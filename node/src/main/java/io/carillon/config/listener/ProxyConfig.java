@@ -5,10 +5,10 @@ import java.util.List;
 
 /**
  * The proxies in front of a listener. Each connection begins with a PROXY header, version 1 or 2,
- * that says who the client is.
+ * that identifies the client.
  *
- * @param networks where they are; nobody else can connect
- * @param certificates whether they are believed who a client is by its certificate
+ * @param networks the proxies' addresses; all others are rejected
+ * @param certificates whether the client certificate that they report is trusted
  */
 public record ProxyConfig(List<Network> networks, boolean certificates) {
     public ProxyConfig {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The keys {@code listeners.NAME.tls.*}, and what must hold between them. */
+/** The keys {@code listeners.NAME.tls.*}, and their validation. */
 public final class TlsKeys {
     private static final String PREFIX = "listeners.*.tls.";
 
@@ -85,13 +85,13 @@ public final class TlsKeys {
                     "true",
                     "Honor requests from constrained devices for small TLS records (RFC 6066, RFC 8449)");
 
-    /** DTLS is 1.2, with the cipher suites that Java takes for safe. */
+    /** These do not apply to DTLS, which uses version 1.2 and the JDK's default cipher suites. */
     static final List<Key<?>> OF_STREAMS =
             List.of(PROTOCOLS, CIPHERS, SMALL_RECORDS, CLIENT_FINGERPRINTS);
 
     private TlsKeys() {}
 
-    /** The TLS of a listener of that type; empty for plain types, and where a file is missing. */
+    /** The listener's TLS settings; empty for plaintext types, or if a file is missing. */
     static Optional<TlsConfig> from(
             Values values, String name, ListenerType type, Problems problems) {
         if (!type.isTls()) {

@@ -110,7 +110,7 @@ public record AdminConfig(
         return config;
     }
 
-    /** Nothing is open to other hosts by accident. */
+    /** Prevents exposing the API to other hosts by accident. */
     private void check(Key<?> key, BindAddress address, Values values, Problems problems) {
         if (address.isLoopback()) {
             return;

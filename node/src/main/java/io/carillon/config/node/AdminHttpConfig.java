@@ -10,8 +10,8 @@ import java.util.Optional;
 /**
  * The admin API as JSON over HTTP, and the console.
  *
- * @param chosen false for the default address. That must not keep a node from starting, since
- *     several on one host may be configured without it
+ * @param chosen false for the default address. Failing to bind that does not stop the node, since
+ *     several nodes on one host may share the default
  */
 public record AdminHttpConfig(BindAddress bind, boolean chosen, int requestRate) {
     private static final String STANDARD = "127.0.0.1:8480";
@@ -40,11 +40,14 @@ public record AdminHttpConfig(BindAddress bind, boolean chosen, int requestRate)
                     "2000",
                     "Rate limit in requests per second per address");
 
-    /** Empty if it is switched off. */
+    /** Empty if it is disabled. */
     static Optional<AdminHttpConfig> from(Values values, BindAddress grpc) {
         BindAddress bind = values.get(BIND);
         boolean chosen = !bind.toString().equals(STANDARD);
-        if (!chosen && grpc.isLoopback()) { // nodes that keep apart on one host do so here, too
+        if (!chosen
+                && grpc
+                        .isLoopback()) { // nodes that use separate addresses for gRPC also do for
+                                         // HTTP
             bind = new BindAddress(grpc.host(), grpc.port() == 0 ? 0 : bind.port());
         }
         return values.get(ENABLED)

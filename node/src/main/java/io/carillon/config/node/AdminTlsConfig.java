@@ -15,10 +15,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * TLS of the admin API; all files are PEM.
+ * TLS of the admin API. All files are PEM.
  *
- * @param clientCa the authorities that sign callers' certificates; empty if they have none
- * @param clients the roles of such certificates by the common name of their subject
+ * @param clientCa the CAs of client certificates; empty if callers have none
+ * @param clients the roles by the common name of a certificate's subject
  */
 public record AdminTlsConfig(
         Path certificate,
@@ -88,7 +88,7 @@ public record AdminTlsConfig(
                         values.get(ALLOW_EXPIRED_CA)));
     }
 
-    /** By their names, from {@link #ROLES}. */
+    /** Parses {@link #ROLES} into roles by name. */
     static Map<String, String> roles(List<String> pairs) {
         return pairs.stream()
                 .map(each -> each.split("=", 2))

@@ -1,13 +1,13 @@
 package io.carillon.config.node;
 
-/** The policy for forcing the log to disk; what an acknowledgement promises depends on it. */
+/** When the log is synced to disk, which determines what an acknowledgement guarantees. */
 public sealed interface Fsync {
-    /** Before each acknowledgement: what was acknowledged survives a loss of power. */
+    /** Before each acknowledgement, so acknowledged messages survive a power loss. */
     record Always() implements Fsync {}
 
-    /** At an interval: a loss of power may take what was acknowledged since the last one. */
+    /** At an interval. A power loss may lose what was acknowledged since the last sync. */
     record Every(long intervalMillis) implements Fsync {}
 
-    /** At the operating system's discretion: survives a crash of the process only. */
+    /** When the operating system decides. Data survives only a crash of the process. */
     record Os() implements Fsync {}
 }

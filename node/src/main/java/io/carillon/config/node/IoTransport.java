@@ -2,16 +2,16 @@ package io.carillon.config.node;
 
 import java.util.Locale;
 
-/** The kernel's interface by which sockets are served. */
+/** The kernel interface for socket I/O. */
 public enum IoTransport {
-    /** Epoll where its native part loads, else {@link #NIO}. */
+    /** Epoll if its native library loads, otherwise {@link #NIO}. */
     AUTO,
     EPOLL,
     IO_URING,
     /** Java's own selector. */
     NIO;
 
-    /** As Linux and the configuration write it. */
+    /** The name in the configuration. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

@@ -7,13 +7,13 @@ import io.carillon.config.schema.Values;
 
 /** The log on standard output. */
 public record LogConfig(Format format, Level level) {
-    /** The form of a line. */
+    /** The format of a line. */
     public enum Format {
         TEXT,
         JSON
     }
 
-    /** The least important lines that are written. */
+    /** The lowest level that is logged. */
     public enum Level {
         ERROR,
         WARN,

@@ -138,7 +138,7 @@ public final class MqttKeys {
     public static final Key<Integer> MAX_PACKET_SIZE =
             KEYS.clusterWide(
                     "mqtt.maxPacketSize",
-                    // The largest remaining length and its five bytes of header.
+                    // The largest remaining length, plus five header bytes.
                     Units.asInt(Units.bytes("1KiB", "268435460")),
                     "1MiB",
                     "Maximum size of a packet from a client");

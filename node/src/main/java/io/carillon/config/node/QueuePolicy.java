@@ -1,9 +1,9 @@
 package io.carillon.config.node;
 
-/** The policy of a full queue; either way one message is lost, counted and logged. */
+/** The policy for a full queue. Either way, the lost message is counted and logged. */
 public enum QueuePolicy {
-    /** The new message does not enter. */
+    /** The new message is rejected. */
     REJECT_NEW,
-    /** The oldest messages leave until the new one fits. */
+    /** The oldest messages are dropped until the new one fits. */
     DROP_OLDEST
 }

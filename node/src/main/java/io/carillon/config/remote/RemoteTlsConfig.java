@@ -5,11 +5,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * TLS towards another server; all files are PEM.
+ * TLS to another server. All files are PEM.
  *
- * @param ca who signs that server's certificate; empty for those that Java knows
- * @param certificate this broker's own, if the server asks for it; present with its key
- * @param verifyHost whether the certificate has to be for the address that is configured
+ * @param ca the CA of the server's certificate; empty for the JDK's trust store
+ * @param certificate the client certificate, if the server requests one; present with its key
+ * @param verifyHost whether the certificate must match the configured address
  */
 public record RemoteTlsConfig(
         Optional<Path> ca,

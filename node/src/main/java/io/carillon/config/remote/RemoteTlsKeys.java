@@ -22,10 +22,10 @@ public final class RemoteTlsKeys {
     private final Key<Boolean> verifyHost;
 
     /**
-     * Declares them.
+     * Declares the keys.
      *
-     * @param owner what one entry of the section is called
-     * @param server what the other side is called
+     * @param owner the noun for one entry of the section
+     * @param server the noun for the remote side
      */
     public RemoteTlsKeys(String section, String owner, String server) {
         String prefix = section + ".*.tls.";
@@ -75,9 +75,9 @@ public final class RemoteTlsKeys {
     }
 
     /**
-     * TLS of one entry; empty for none.
+     * The TLS settings of one entry; empty for plaintext.
      *
-     * @param implied true if its address asks for TLS
+     * @param implied true if its address requires TLS
      */
     public Optional<RemoteTlsConfig> from(
             Values values, String name, boolean implied, Problems problems) {

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The URL of a target. It holds no password, since it is shown.
+ * The URL of a target. It must not contain a password, because it is displayed.
  *
- * @param example of what it takes
+ * @param example a valid URL
  */
 public record TargetUrl(List<String> schemes, String example) implements ValueType<URI> {
     private static final Pattern SECRET =
@@ -37,7 +37,7 @@ public record TargetUrl(List<String> schemes, String example) implements ValueTy
                 return url;
             }
         } catch (URISyntaxException e) {
-            // The message below says more.
+            // Reported below.
         }
         // Not quoted: there is no telling where a malformed URL has its secrets.
         throw new InvalidValue("the value is not a URL such as " + example);

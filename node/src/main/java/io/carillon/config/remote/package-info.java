@@ -1,4 +1,4 @@
-/** The settings that bridges and sinks share: how they reach another server. */
+/** The connection settings that bridges and sinks share. */
 @NullMarked
 package io.carillon.config.remote;
 

@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An address to listen at, written HOST:PORT; an IPv6 host stands in brackets, as in {@code
- * [::1]:1883}. The host is not resolved before {@link #toSocketAddress}.
+ * A listen address, written HOST:PORT. An IPv6 host is in brackets, as in {@code [::1]:1883}. The
+ * host is not resolved before {@link #toSocketAddress}.
  *
  * @param host a name or an address, without brackets
  * @param port 0 to 65,535; 0 means any free port
@@ -38,19 +38,17 @@ public record BindAddress(String host, int port) {
         return new BindAddress(host, port);
     }
 
-    /** True if only this host can reach it, as far as its text tells. */
+    /** True for a loopback address, judged without resolving the host. */
     public boolean isLoopback() {
         return LOOPBACK.matcher(host.toLowerCase(Locale.ROOT)).matches();
     }
 
-    /**
-     * True if it stands for all addresses of this host, so that nobody can connect to it as it is.
-     */
+    /** True if it means all local addresses, and so cannot be used as a destination. */
     public boolean isWildcard() {
         return WILDCARD.matcher(host).matches();
     }
 
-    /** The address, with its host resolved now; may block on a look-up. */
+    /** Resolves the host, which may block. */
     public InetSocketAddress toSocketAddress() {
         return new InetSocketAddress(host, port);
     }

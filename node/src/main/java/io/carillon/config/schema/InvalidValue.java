@@ -1,6 +1,6 @@
 package io.carillon.config.schema;
 
-/** A text that its key does not take; the message says what the key takes. No stack trace. */
+/** An invalid value for a key; the message says what is valid. Has no stack trace. */
 public final class InvalidValue extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -5,8 +5,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Several texts in one, with commas between them. A comma of their own has a backslash before it,
- * and a backslash doubles where a comma follows; all others are as they are.
+ * Joins and splits comma-separated lists. A comma within an item is escaped with a backslash.
+ * Backslashes are doubled only where a comma follows them.
  */
 public final class Items {
     private Items() {}
@@ -38,7 +38,7 @@ public final class Items {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c == ',') {
-                // Half of them, rounded up, are there for the comma.
+                // Half of the backslashes, rounded up, are escapes.
                 item.setLength(item.length() - (backslashes + 1) / 2);
                 if (backslashes % 2 == 0) {
                     items.add(item.toString());

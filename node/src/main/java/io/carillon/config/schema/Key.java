@@ -53,7 +53,7 @@ public record Key<T>(
         PLAIN,
         /** Its value is never shown. */
         SECRET,
-        /** The leader of a shard applies its own value, so nodes compare theirs. */
+        /** A shard's leader applies its own value, so nodes compare their values. */
         CLUSTER_WIDE
     }
 

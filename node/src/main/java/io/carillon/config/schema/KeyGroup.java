@@ -5,9 +5,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The keys that one class declares, in their order. A key is declared by one call: reading it from
- * file, environment and {@code --set}, its check, the reference file and {@code --print-config}
- * follow from that.
+ * The keys that one class declares, in order. One declaration defines how a key is read and
+ * validated, and how it appears in the reference file and {@code --print-config}.
  */
 public final class KeyGroup {
     private final List<Key<?>> keys = new ArrayList<>();
@@ -17,7 +16,7 @@ public final class KeyGroup {
         return add(new Key<>(path, type, standard, standard, Key.Kind.PLAIN, comment));
     }
 
-    /** Declares a key with a default that all nodes of a cluster should have alike. */
+    /** Declares a key with a default, whose value should be equal on all nodes. */
     public <T> Key<T> clusterWide(String path, ValueType<T> type, String standard, String comment) {
         return add(new Key<>(path, type, standard, standard, Key.Kind.CLUSTER_WIDE, comment));
     }

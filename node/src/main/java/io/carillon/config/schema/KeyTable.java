@@ -11,12 +11,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** All keys of the configuration: finds the key of a path, and the nearest one for a wrong path. */
+/** All configuration keys. Finds the key for a path, or suggests one for an unknown path. */
 public final class KeyTable {
-    /** What a user may call a listener. */
+    /** The valid names of listeners and other named entries. */
     public static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,31}");
 
-    /** What others call an address to listen at, or half of it. */
+    /** Names that other products use for a listen address or a part of it. */
     public static final Set<String> PARTS_OF_BIND =
             Set.of("port", "host", "address", "ip", "interface", "listen");
 
@@ -58,12 +58,12 @@ public final class KeyTable {
         return sections.stream().<Key<?>>flatMap(section -> section.keys().stream()).toList();
     }
 
-    /** The keys of a section whose paths hold a name that the user chooses. */
+    /** The keys of a section whose paths contain a user-chosen name. */
     List<Key<?>> named(String section) {
         return namedBySection.getOrDefault(section, List.of());
     }
 
-    /** The key of a path as a user writes it, its name included. */
+    /** The key for a path as the user writes it, including any name. */
     public Optional<Key<?>> find(String path) {
         if (path.indexOf('*') >= 0) {
             return Optional.empty();
@@ -89,7 +89,7 @@ public final class KeyTable {
         return next != null && next.startsWith(prefix);
     }
 
-    /** What to say of a path that is no key: why not, and which key is probably meant. */
+    /** The error for an unknown path, with the key that was probably meant. */
     public String explainUnknown(String path) {
         String unknown = "unknown key " + Types.quote(path);
         String[] segments = path.split("\\.", 3);
@@ -167,7 +167,7 @@ public final class KeyTable {
         }
     }
 
-    /** True if the setting is to be taken. */
+    /** True if the setting is valid and should be applied. */
     private boolean check(Setting setting, Problems problems) {
         String path = setting.path();
         Optional<Key<?>> key = find(path);

@@ -88,7 +88,8 @@ public record Mapping<T>(
     }
 
     /**
-     * Makes one setting of the entries of each mapping in a file; names a wrong one by its line.
+     * Merges the entries of each mapping in a file into one setting, and reports invalid entries by
+     * line.
      */
     public static List<Setting> gather(List<Setting> settings, KeyTable table, Problems problems) {
         List<Setting> gathered = new ArrayList<>();

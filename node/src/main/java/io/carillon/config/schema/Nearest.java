@@ -5,13 +5,13 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Guesses which of some words a misspelt one stands for, by the edits between them. */
+/** Suggests the word that a misspelled one stands for, by edit distance. */
 public final class Nearest {
     private static final int LENGTH_MAX = 200;
 
     private Nearest() {}
 
-    /** The word that is surely near: a few edits away, or the same in another section. */
+    /** The closest word, if it is a few edits away or the same in another section. */
     public static Optional<String> of(String wrong, Collection<String> words) {
         if (wrong.length() > LENGTH_MAX) {
             return Optional.empty();
@@ -47,7 +47,7 @@ public final class Nearest {
         return Character.toLowerCase(word.charAt(index));
     }
 
-    /** Insertions, deletions, replacements and swaps of neighbours that lead from a to b. */
+    /** The number of insertions, deletions, substitutions and adjacent swaps from a to b. */
     private static int distance(String a, String b, int[][] rows) {
 
         for (int i = 0; i <= a.length(); i++) {

@@ -3,12 +3,12 @@ package io.carillon.config.schema;
 import java.util.Map;
 
 /**
- * The source of a setting, in words for a message: a file and line, a variable, an option.
+ * The source of a setting, for messages: a file and line, a variable or an option.
  *
- * @param entries of a mapping in a file, the source of each by its name
+ * @param entries for a mapping in a file, the source of each entry by name
  */
 public record Origin(String text, Map<String, Origin> entries) {
-    /** What no source gave. */
+    /** The value is the default. */
     public static final Origin DEFAULT = new Origin("default");
 
     /** A sink or bridge that was defined through the admin API. */

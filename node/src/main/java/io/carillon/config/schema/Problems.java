@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Collects what is wrong with a configuration, so that all of it is named at once. */
+/** Collects the problems of a configuration, so that all are reported at once. */
 public final class Problems {
     private static final int SHOWN_MAX = 100;
 
@@ -29,7 +29,7 @@ public final class Problems {
         add(origin + ": " + cause);
     }
 
-    /** For a cause that takes work to find: of one that is only counted, it is not asked. */
+    /** For a cause that is expensive to compute. It is skipped if the problem is only counted. */
     public void add(Origin origin, Supplier<String> cause) {
         if (found.size() < SHOWN_MAX) {
             add(origin, cause.get());

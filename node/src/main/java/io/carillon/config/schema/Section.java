@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A top-level part of the configuration and its keys, in the order in which they are shown.
+ * A top-level section of the configuration, with its keys in display order.
  *
- * @param name the first segment of the path of all its keys
- * @param comment one line that says what it is about
+ * @param name the first path segment of all its keys
+ * @param comment a one-line description
  */
 public record Section(String name, String comment, List<Key<?>> keys) {
     public Section {

@@ -7,7 +7,7 @@ import java.net.URISyntaxException;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** The URL of a service that decides on clients: nobody on the way may read or change answers. */
+/** The URL of an authentication or authorization service, which must be HTTPS or local. */
 public final class ServiceUrl implements ValueType<URI> {
     public static final ServiceUrl TYPE = new ServiceUrl(Masking::url);
     public static final ServiceUrl WEBHOOK = new ServiceUrl(Masking::webhookUrl);
@@ -33,7 +33,7 @@ public final class ServiceUrl implements ValueType<URI> {
                 }
             }
         } catch (URISyntaxException e) {
-            // The message below says more.
+            // Reported below.
         }
         throw new InvalidValue(
                 quote(mask.apply(text))

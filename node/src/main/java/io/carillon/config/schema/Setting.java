@@ -3,8 +3,8 @@ package io.carillon.config.schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key's path and the text that a source gives it, not yet checked.
+ * A key's path and its unvalidated text from one source.
  *
- * @param text null where a file names the key and gives it no value
+ * @param text null if a file names the key without a value
  */
 public record Setting(String path, @Nullable String text, Origin origin) {}

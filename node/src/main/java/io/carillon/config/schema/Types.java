@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The kinds of value that keys take, apart from those with units. */
+/** The value types of keys, except those with units. */
 public final class Types {
     private Types() {}
 
@@ -38,8 +38,8 @@ public final class Types {
             };
 
     /**
-     * A file or folder; a relative one starts at the folder in which the node was started, and
-     * {@code ~/} is the home of who started it.
+     * A file or directory. A relative path starts at the working directory, and {@code ~/} at the
+     * user's home.
      */
     public static final ValueType<Path> PATH =
             new ValueType<>() {
@@ -85,7 +85,7 @@ public final class Types {
                 }
             };
 
-    /** An address that others connect to: one of one host, HOST:PORT, with a port. */
+    /** An address to connect to: HOST:PORT with a specific host and port. */
     public static final ValueType<BindAddress> REACHABLE =
             new ValueType<>() {
                 @Override
@@ -136,7 +136,7 @@ public final class Types {
                 }
             };
 
-    /** Text of that form; {@code form} says it in words. */
+    /** Text that matches the pattern, which {@code form} describes. */
     public static ValueType<String> text(Pattern pattern, String form) {
         return new ValueType<>() {
             @Override
@@ -239,7 +239,7 @@ public final class Types {
         };
     }
 
-    /** Booleans as YAML has them, and programs in Python write them; any other text as it is. */
+    /** Normalizes the YAML and Python spellings of booleans. Other text is unchanged. */
     private static String word(String text) {
         return switch (text) {
             case "True", "TRUE" -> "true";
@@ -248,7 +248,7 @@ public final class Types {
         };
     }
 
-    /** Values of one kind: a YAML list, or one text with commas between them, see {@link Items}. */
+    /** A YAML list, or comma-separated text; see {@link Items}. */
     public static <T> ValueType<List<T>> list(ValueType<T> element) {
         return new ValueType<>() {
             @Override
@@ -273,7 +273,7 @@ public final class Types {
                         throw e;
                     }
                 }
-                // Such as 'a:1883,b:1883', which can only mean two.
+                // Such as 'a:1883,b:1883', which can only mean two items.
                 List<T> values = new ArrayList<>();
                 for (String part : text.split(",", -1)) {
                     values.add(element.parse(part.strip()));

@@ -72,7 +72,7 @@ public final class Units {
         };
     }
 
-    /** A quantity, or a word (or the digits of its value) in place of a quantity. */
+    /** A quantity, or a word that stands for a special value, or that value itself. */
     public static ValueType<Long> orWord(String word, long value, ValueType<Long> type) {
         return new ValueType<>() {
             @Override

@@ -2,18 +2,17 @@ package io.carillon.config.schema;
 
 import java.util.List;
 
-/** The type of a key: reads a value from its text, and writes it in its canonical form. */
+/** The type of a key, which parses values and formats them canonically. */
 public interface ValueType<T> {
 
     /**
-     * The value of a text, without white space around it.
+     * Parses text that has no surrounding whitespace.
      *
-     * @throws InvalidValue if the key does not take it; the message names the text and what it
-     *     takes
+     * @throws InvalidValue if it is invalid; the message quotes the text and says what is valid
      */
     T parse(String text) throws InvalidValue;
 
-    /** The text that {@link #parse} reads as this value again. */
+    /** The inverse of {@link #parse}. */
     String format(T value);
 
     /** Like {@link #format}, with any secret part masked. */
@@ -21,10 +20,10 @@ public interface ValueType<T> {
         return Masking.urlsIn(format(value));
     }
 
-    /** What it takes, for people: each word that it knows, and what else there may be. */
+    /** Describes the valid values for people: each keyword, and the other forms. */
     List<String> takes();
 
-    /** True if a value may have a comma, so that one in a list's item does not end it. */
+    /** True if a value may contain a comma, which then does not split a list item. */
     default boolean mayHoldComma() {
         return false;
     }

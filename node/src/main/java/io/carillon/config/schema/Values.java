@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The settings that are in force, by path: the last source that names a path wins. All of them are
- * valid by the time one is read; what has no setting has its key's default.
+ * The effective settings by path; the last source that sets a path wins. All are validated before
+ * any is read. A key without a setting has its default.
  */
 public final class Values {
     private final Map<String, Setting> settings = new LinkedHashMap<>();
@@ -50,7 +50,7 @@ public final class Values {
         }
     }
 
-    /** The file that a key names, if any; adds a problem unless this process may read it. */
+    /** The file that a key names, if any. Adds a problem if it is unreadable. */
     public Optional<Path> file(Key<Path> key, Problems problems) {
         return file(key, key.path(), problems);
     }

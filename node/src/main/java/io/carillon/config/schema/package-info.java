@@ -1,4 +1,4 @@
-/** Keys, their types, and the values in force. */
+/** Keys, their types, and their effective values. */
 @NullMarked
 package io.carillon.config.schema;
 

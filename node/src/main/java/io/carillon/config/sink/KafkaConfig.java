@@ -39,7 +39,7 @@ public record KafkaConfig(
         Map<String, String> properties)
         implements TargetConfig {
 
-    /** Of record batches. */
+    /** The compression of record batches. */
     public enum Compression {
         NONE,
         LZ4,
@@ -48,7 +48,7 @@ public record KafkaConfig(
         SNAPPY
     }
 
-    /** The mechanism of the log-in. */
+    /** The SASL mechanism. */
     public enum Sasl {
         NONE,
         PLAIN,
@@ -57,7 +57,7 @@ public record KafkaConfig(
         OAUTHBEARER
     }
 
-    /** What the promise of exactly once rests on. */
+    /** Properties that users cannot override, because exactly-once delivery depends on them. */
     private static final Set<String> FIXED =
             Set.of(
                     "acks",

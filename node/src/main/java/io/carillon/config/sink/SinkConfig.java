@@ -33,7 +33,7 @@ public record SinkConfig(
     public static final int PARALLEL_MAX = 32;
 
     /**
-     * What is written to the target in one go.
+     * The limits of one write to the target.
      *
      * @param ageMillisMax how long the first message waits for more
      */

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The keys {@code sinks.NAME.*} that all targets have, and what must hold among them. */
+/** The keys {@code sinks.NAME.*} that all targets share, and their validation. */
 public final class SinkKeys {
     private static final ValueType<TopicFilter> FILTER = new FilterType();
 
@@ -155,7 +155,7 @@ public final class SinkKeys {
 
     private SinkKeys() {}
 
-    /** The sinks, in the order in which they are given. */
+    /** The sinks, in configuration order. */
     public static Map<String, SinkConfig> from(Values values, Problems problems) {
         Map<String, SinkConfig> sinks = new LinkedHashMap<>();
         for (String name : values.names("sinks")) {
@@ -164,7 +164,7 @@ public final class SinkKeys {
         return Collections.unmodifiableMap(sinks);
     }
 
-    /** False for the keys of other targets than the sink's. */
+    /** False for the keys of other target types. */
     public static boolean applies(Key<?> key, SinkConfig sink) {
         return KEYS.contains(key)
                 || TLS.group().contains(key)

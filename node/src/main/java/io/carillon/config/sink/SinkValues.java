@@ -8,7 +8,7 @@ import io.carillon.config.schema.Values;
 import java.util.Map;
 import java.util.Optional;
 
-/** The settings of one sink, and the place for what is wrong with them. */
+/** The settings of one sink, and the collector for their problems. */
 record SinkValues(String name, Values values, Problems problems) {
     <T> T get(Key<T> key) {
         return find(key).orElseThrow();
@@ -26,7 +26,7 @@ record SinkValues(String name, Values values, Problems problems) {
         return group.all().stream().anyMatch(key -> values.isGiven(key.path(name)));
     }
 
-    /** The value of a key without which there is no sink; adds a problem if it is absent. */
+    /** The value of a required key. Adds a problem if it is absent. */
     <T> Optional<T> require(Key<T> key) {
         Optional<T> value = find(key);
         if (value.isEmpty()) {
@@ -43,7 +43,7 @@ record SinkValues(String name, Values values, Problems problems) {
         problems.add(origin(key), key.path(name) + " " + cause);
     }
 
-    /** The path of a key of this sink, by its end. */
+    /** The full path of one of this sink's keys. */
     String path(String end) {
         return "sinks." + name + "." + end;
     }

@@ -10,11 +10,11 @@ import java.io.IOException;
 import java.io.StringReader;
 import org.jspecify.annotations.Nullable;
 
-/** Reads JSON as RFC 8259 has it, and nothing that only looks like it. */
+/** Parses JSON strictly, as RFC 8259 defines it. */
 public final class StrictJson {
     private StrictJson() {}
 
-    /** The value of a text, or null if that is not one JSON value. */
+    /** Returns null unless the text is exactly one JSON value. */
     public static @Nullable JsonElement parse(String text) {
         JsonReader reader = new JsonReader(new StringReader(text));
         reader.setStrictness(Strictness.STRICT);

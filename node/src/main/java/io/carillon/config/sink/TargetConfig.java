@@ -4,10 +4,10 @@ import java.util.stream.Stream;
 
 /** Where a sink's messages go. */
 public sealed interface TargetConfig permits KafkaConfig, PostgresConfig, HttpConfig {
-    /** The word of the configuration. */
+    /** Its name in the configuration. */
     String kind();
 
-    /** Its address for people, without secrets. */
+    /** Its address for display, without secrets. */
     String address();
 
     Stream<Template> templates();

@@ -10,17 +10,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Text with fields of a message in it, such as {@code plant.${topic[1]}}.
+ * Text with message fields, such as {@code plant.${topic[1]}}.
  *
- * @param texts what stands around the fields: one more than there are of these
+ * @param texts the literals around the fields; there is one more of them than fields
  */
 public record Template(String source, List<String> texts, List<Field> fields) {
     public static final ValueType<Template> TYPE = new Type(false);
 
-    /** One that has to be JSON if it begins like JSON. */
+    /** A template that must be valid JSON if it begins like JSON. */
     static final ValueType<Template> BODY = new Type(true);
 
-    /** A template of the code's own. */
+    /** Parses a built-in template. */
     public static Template of(String source) {
         try {
             return parse(source, source);
@@ -57,7 +57,7 @@ public record Template(String source, List<String> texts, List<Field> fields) {
         return new Template(source, List.copyOf(texts), List.copyOf(fields));
     }
 
-    /** The field that is all of it, or null. */
+    /** The field if the template consists of only one; otherwise null. */
     public @Nullable Field onlyField() {
         return fields.size() == 1 && texts.get(0).isEmpty() && texts.get(1).isEmpty()
                 ? fields.getFirst()
@@ -74,7 +74,7 @@ public record Template(String source, List<String> texts, List<Field> fields) {
         return source.startsWith("{") || source.startsWith("[");
     }
 
-    /** Of JSON, which fields stand within the quotes of a string. */
+    /** For a JSON template, the fields that are inside string literals. */
     public BitSet quotedFields() {
         BitSet quoted = new BitSet();
         boolean inString = false;
@@ -94,7 +94,7 @@ public record Template(String source, List<String> texts, List<Field> fields) {
         BitSet quoted = quotedFields();
         StringBuilder sample = new StringBuilder(texts.getFirst());
         for (int i = 0; i < fields.size(); i++) {
-            // No escape begins with x: a backslash before a field is found too.
+            // No escape begins with x, so a backslash before a field is detected too.
             sample.append(quoted.get(i) ? "x" : "null").append(texts.get(i + 1));
         }
         if (StrictJson.parse(sample.toString()) == null) {

@@ -24,10 +24,10 @@ import java.util.regex.Pattern;
 public final class EnvironmentSource {
     private static final String PREFIX = "CARILLON_";
 
-    /** The launcher's own; see bin/carillon. */
+    /** Variables of the launcher; see bin/carillon. */
     private static final Set<String> LAUNCHER = Set.of("CARILLON_JAVA_HOME", "CARILLON_JAVA_OPTS");
 
-    /** What Kubernetes puts into each container for a Service whose name starts with carillon. */
+    /** The variables that Kubernetes injects for a Service whose name starts with carillon. */
     private static final Pattern SERVICE_LINK =
             Pattern.compile(
                     "CARILLON(_[A-Z0-9_]+)?_(SERVICE_HOST|SERVICE_PORT(_[A-Z0-9_]+)?"
@@ -65,7 +65,7 @@ public final class EnvironmentSource {
                 return Optional.of(alias);
             }
         }
-        // Where two keys could be meant, the longer key leaves the shorter name.
+        // If two keys match, the longer one wins.
         return table.all().stream()
                 .sorted(Comparator.comparingInt((Key<?> key) -> key.path().length()).reversed())
                 .flatMap(key -> path(variable, key).stream())

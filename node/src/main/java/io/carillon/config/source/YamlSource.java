@@ -25,9 +25,9 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * Settings of a YAML file: nested maps whose leaves are scalars or lists of scalars. All scalars
- * are text here; their keys say what they mean. Works on the parser's events, so that each setting
- * has its line and nothing is built that a hostile file could make large. Used once.
+ * Reads settings from a YAML file of nested maps, whose leaves are scalars or lists of scalars.
+ * Scalars remain text until their key parses them. It uses the parser's events, so each setting has
+ * a line number and a hostile file cannot expand in memory. Single use.
  */
 public final class YamlSource {
     private static final int CHARACTERS_MAX = 1 << 20;
@@ -40,7 +40,7 @@ public final class YamlSource {
     private final Deque<Level> open = new ArrayDeque<>();
     private boolean begun;
 
-    /** A map, or a list if it has items, that has begun and not ended. */
+    /** An open map, or an open list if {@code items} is not null. */
     private static final class Level {
         final String path;
         final int line;
@@ -63,7 +63,7 @@ public final class YamlSource {
         this.problems = problems;
     }
 
-    /** The settings of a file's text; what is wrong with it goes to {@code problems}. */
+    /** Parses a file's text, and adds its errors to {@code problems}. */
     public static List<Setting> read(String file, String text, Problems problems) {
         YamlSource source = new YamlSource(file, problems);
         LoadSettings settings =
@@ -83,7 +83,7 @@ public final class YamlSource {
         return source.settings;
     }
 
-    /** Takes one event; false if there is no sense in reading on. */
+    /** Handles one event; false if parsing should stop. */
     private boolean accept(Event event) {
         return switch (event.getEventId()) {
             case StreamStart, StreamEnd, DocumentEnd, Comment -> true;

@@ -1,9 +1,9 @@
 package io.carillon.sink.api;
 
 /**
- * How far a target has a queue.
+ * A target's position in a queue.
  *
- * @param next the place behind the last message that it has
- * @param checksum of that message: a queue that was restored from a backup has another one there
+ * @param next the queue position after the last message that it has
+ * @param checksum of that message, to detect a queue that was restored from a backup
  */
 public record Position(long next, long checksum) {}

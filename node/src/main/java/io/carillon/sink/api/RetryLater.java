@@ -2,7 +2,7 @@ package io.carillon.sink.api;
 
 import java.io.IOException;
 
-/** A target says how long to leave it alone. */
+/** The target asks for a delay before the next attempt. */
 public final class RetryLater extends IOException {
     private static final long serialVersionUID = 1L;
 

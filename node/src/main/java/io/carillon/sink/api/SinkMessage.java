@@ -24,13 +24,11 @@ public final class SinkMessage {
     private final Message message;
     private final Stamp stamp;
 
-    // Each is worked out when a template first needs it.
+    // Computed when a template first needs them.
     private @Nullable ForwardedProperties properties;
     private @Nullable JsonElement json;
 
-    /**
-     * @param nowMillis its time if it has no stamp
-     */
+    /** Uses {@code nowMillis} as the message's time if it has no stamp. */
     public SinkMessage(String queueId, Queued queued, long nowMillis) {
         this(queueId, 0, queued, nowMillis);
     }
@@ -83,7 +81,7 @@ public final class SinkMessage {
                 + Long.toHexString(stamp.millis());
     }
 
-    /** That of a target whose last message this is. */
+    /** The position of a target after this message. */
     public Position position() {
         CRC32C checksum = new CRC32C();
         checksum.update(message.properties().encoded());
@@ -99,7 +97,7 @@ public final class SinkMessage {
         return properties;
     }
 
-    /** The payload as text, or null if it is no UTF-8. */
+    /** The payload as text, or null if it is not valid UTF-8. */
     public @Nullable String text() {
         String text = new String(payload(), UTF_8);
         return text.indexOf('\uFFFD') < 0 || Arrays.equals(text.getBytes(UTF_8), payload())
@@ -110,7 +108,7 @@ public final class SinkMessage {
     /**
      * The payload as JSON.
      *
-     * @throws RecordRefused if it is none
+     * @throws RecordRefused if it is not valid JSON
      */
     public JsonElement json() throws RecordRefused {
         if (json == null) {

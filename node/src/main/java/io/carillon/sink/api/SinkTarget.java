@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A connection to where one queue of a sink goes. Calls block; one thread. */
+/** The connection from one queue of a sink to its target. Calls block; one thread. */
 public interface SinkTarget extends AutoCloseable {
     /**
-     * How far the target had the queue when this was opened; empty if it has nothing, or keeps no
-     * positions. From then on whoever wrote before can add nothing unnoticed.
+     * The target's position when this connection opened; empty if it has none or stores no
+     * positions. From then on, an earlier writer cannot write unnoticed.
      */
     Optional<Position> position();
 

@@ -18,7 +18,7 @@ import java.util.Optional;
 public record TargetSetup(
         String sink, String queueId, SinkLogin login, long timeoutMillis, boolean probeOnly) {
 
-    /** The password as it is now. Blocks on the disk. */
+    /** Reads the current password. Blocks on the disk. */
     public Optional<String> password() throws IOException {
         Optional<Path> file = login.passwordFile();
         return file.isPresent()
@@ -26,12 +26,12 @@ public record TargetSetup(
                 : login.password();
     }
 
-    /** A key of the sink, by the end of its path. */
+    /** The full path of one of the sink's keys. */
     public String key(String end) {
         return "sinks." + sink + "." + end;
     }
 
-    /** The words of a failure's innermost cause that has any. */
+    /** The message of the innermost cause that has one. */
     public static String reason(Throwable failure) {
         String reason = failure.toString();
         for (Throwable each = failure; each != null; each = each.getCause()) {

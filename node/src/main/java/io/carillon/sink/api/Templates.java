@@ -24,12 +24,13 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills templates. A value never becomes syntax: in JSON it is a string, or the JSON that it was.
+ * Fills templates. Values are escaped: in JSON, a value is a string or the JSON that it already
+ * was.
  */
 public final class Templates {
     private Templates() {}
 
-    /** The bytes of a template; null if it is one field, which the message does not have. */
+    /** The result as bytes; null if the template is a single field that the message lacks. */
     public static byte @Nullable [] bytes(Template template, SinkMessage message)
             throws RecordRefused {
         if (template.isPayload()) {
@@ -39,7 +40,9 @@ public final class Templates {
         return text == null ? null : text.getBytes(UTF_8);
     }
 
-    /** The text of a template, as JSON if it begins so; null like {@link #bytes}. */
+    /**
+     * The result as text, or as JSON if the template begins like JSON. Null as in {@link #bytes}.
+     */
     public static @Nullable String body(Template template, SinkMessage message)
             throws RecordRefused {
         return template.isJson()
@@ -48,10 +51,10 @@ public final class Templates {
     }
 
     /**
-     * The plain text of a template; null like {@link #bytes}. Among other text a missing field is
+     * The result as plain text; null as in {@link #bytes}. Within other text, a missing field is
      * empty.
      *
-     * @param escape makes a field's value harmless where the text goes
+     * @param escape escapes a field's value for the destination
      */
     public static @Nullable String text(
             Template template, SinkMessage message, UnaryOperator<String> escape)
@@ -69,7 +72,7 @@ public final class Templates {
         return text.toString();
     }
 
-    /** The JSON of a template that is JSON, or one field. */
+    /** The result as JSON, for a JSON template or a single field. */
     public static String json(Template template, SinkMessage message) throws RecordRefused {
         BitSet quoted = template.quotedFields();
         StringBuilder json = new StringBuilder(template.texts().getFirst());
@@ -242,7 +245,7 @@ public final class Templates {
         return at;
     }
 
-    /** A moment as text; the messages of a batch share few. */
+    /** Caches the last formatted time, which the messages of a batch often share. */
     private record TimeText(long millis, String text) {
         private static final DateTimeFormatter FORM =
                 DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT)

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
-/** Makes the requests of messages. */
+/** Builds the HTTP requests for messages. */
 final class HttpRequests {
     private static final String JSON = "application/json";
     private static final String BINARY = "application/octet-stream";
@@ -46,7 +46,7 @@ final class HttpRequests {
     private static final Template OF_BYTES =
             Template.of(FIELDS + "\"payloadBase64\":${payloadBase64}}");
 
-    /** Of a request with one message. */
+    /** The headers of a request with a single message. */
     private static final Map<String, Template> STANDARD_HEADERS =
             Map.of(
                     "Idempotency-Key",

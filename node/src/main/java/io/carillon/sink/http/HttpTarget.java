@@ -29,7 +29,10 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Posts messages to a web service, one request at a time. It keeps no position: at least once. */
+/**
+ * Posts messages to a web service, one request at a time. It stores no position, so delivery is at
+ * least once.
+ */
 public final class HttpTarget implements SinkTarget {
 
     private static final long RETRY_AFTER_MILLIS_MAX = Duration.ofHours(1).toMillis();

@@ -28,7 +28,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 record KafkaPositions(String topic, String queueId) {
     private static final Duration POLL = Duration.ofMillis(200);
 
-    /** Small segments, since all that is not compacted yet is read at each connection. */
+    /** Small segments, since each connection reads everything that is not compacted yet. */
     private static final Map<String, String> TOPIC_SETTINGS =
             Map.of("cleanup.policy", "compact", "segment.bytes", Integer.toString(1 << 20));
 
@@ -47,7 +47,9 @@ record KafkaPositions(String topic, String queueId) {
     /** What the topic has for a queue. */
     record Stored(Optional<Position> position, Map<String, Long> offsets) {}
 
-    /** Asks first: who may not make topics may not even try. */
+    /**
+     * Checks first, because a user without the permission to create topics fails even if it exists.
+     */
     void makeIfMissing(Admin admin) throws ExecutionException, InterruptedException {
         if (admin.listTopics().names().get().contains(topic)) {
             return;
@@ -67,8 +69,8 @@ record KafkaPositions(String topic, String queueId) {
     }
 
     /**
-     * The queue's position. It waits for transactions of other queues that are open, behind which a
-     * committed one may be.
+     * Reads the queue's position. Waits for open transactions of other queues, which can hide a
+     * later committed one.
      */
     Stored read(KafkaSettings settings) throws IOException {
         TopicPartition partition = new TopicPartition(topic, 0);
@@ -107,7 +109,7 @@ record KafkaPositions(String topic, String queueId) {
         return new Position(Long.parseLong(words[0]), Long.parseLong(words[1]));
     }
 
-    /** Behind all records, committed or not. */
+    /** The end offset, including uncommitted records. */
     private static long end(KafkaSettings settings, TopicPartition partition) {
         Map<String, Object> all = settings.consumer();
         all.put("isolation.level", "read_uncommitted");

@@ -21,14 +21,14 @@ import java.util.Optional;
 final class KafkaSettings {
     private static final String SECURITY = "org.apache.kafka.common.security.";
 
-    /** Kafka's client asks no URL for tokens that this property of the process does not name. */
+    /** Kafka's client fetches tokens only from the URLs in this system property. */
     private static final String TOKEN_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
 
     private final KafkaConfig config;
     private final TargetSetup setup;
     private final Map<String, Object> common = new HashMap<>();
 
-    /** Reads the files of the log-in. */
+    /** Reads the credential files. */
     KafkaSettings(KafkaConfig config, TargetSetup setup) throws IOException {
         this.config = config;
         this.setup = setup;
@@ -59,7 +59,7 @@ final class KafkaSettings {
         Map<String, Object> producer = new HashMap<>(common);
         producer.put("compression.type", config.compression().name().toLowerCase(Locale.ROOT));
         producer.put("batch.size", 256 << 10);
-        producer.put("linger.ms", 50); // the commit sends what is left
+        producer.put("linger.ms", 50); // the commit flushes the rest
         producer.put("max.block.ms", timeoutMillis());
         producer.putAll(config.properties());
         producer.putIfAbsent(
@@ -142,7 +142,7 @@ final class KafkaSettings {
             common.put("sasl.oauthbearer.token.endpoint.url", url);
             common.put("sasl.oauthbearer.client.credentials.client.id", user);
             common.put("sasl.oauthbearer.client.credentials.client.secret", password);
-            // The default one needs a library that only brokers have.
+            // The default validator needs a library that only Kafka's brokers have.
             common.put(
                     "sasl.oauthbearer.jwt.validator.class",
                     SECURITY + "oauthbearer.ClientJwtValidator");

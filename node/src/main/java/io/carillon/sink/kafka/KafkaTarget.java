@@ -45,8 +45,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes messages to Kafka, exactly once for consumers that read committed. A batch and the
- * position behind it are one transaction; opening fences whoever had the queue before.
+ * Writes messages to Kafka, exactly once for consumers that read committed. A batch and its
+ * position are one transaction, and opening fences the queue's previous writer.
  */
 public final class KafkaTarget implements SinkTarget {
     /** How long a missing permission or an unknown error is put down to Kafka alone. */
@@ -75,7 +75,7 @@ public final class KafkaTarget implements SinkTarget {
                         settings.producer(), new ByteArraySerializer(), new ByteArraySerializer());
     }
 
-    /** Connects, ends what an earlier writer of the queue left open, and reads the position. */
+    /** Connects, ends any open transaction of an earlier writer, and reads the position. */
     public static KafkaTarget open(KafkaConfig config, TargetSetup setup) throws IOException {
         KafkaSettings settings = new KafkaSettings(config, setup);
         KafkaTarget target = null;
@@ -213,9 +213,9 @@ public final class KafkaTarget implements SinkTarget {
     }
 
     /**
-     * The refusal of a record, once its transaction is aborted.
+     * Identifies the rejected record, after its transaction is aborted.
      *
-     * @throws IOException if the failure is not about a record
+     * @throws IOException if the failure is not caused by a record
      */
     private RecordRefused refusal(
             List<SinkMessage> messages, List<Future<RecordMetadata>> sent, Exception failure)

@@ -10,7 +10,9 @@ import java.util.stream.Collectors;
 public record PostgresTables(PostgresConfig config) {
     private static final String POSITIONS = "carillon_positions";
 
-    /** The SQL that makes the table of positions, and that of messages if it is our own. */
+    /**
+     * The SQL that creates the position table, and the message table if it has the default columns.
+     */
     public String schema() {
         return (isOwn() ? createMessages() : "") + createPositions();
     }

@@ -105,7 +105,7 @@ final class Transactions implements AutoCloseable {
         try {
             connection.close();
         } catch (SQLException e) {
-            // It is broken already.
+            // The connection is already broken.
         }
     }
 }
