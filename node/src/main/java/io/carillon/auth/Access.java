@@ -30,9 +30,9 @@ public final class Access {
     private volatile BiFunction<Login, Identity, Identity> completion = (_, identity) -> identity;
 
     /**
-     * Access by these parts.
+     * Combines these parts.
      *
-     * @throws IllegalStateException if two methods have one name
+     * @throws IllegalStateException if two methods have the same name
      */
     public Access(
             Authenticator authenticator,
@@ -53,7 +53,7 @@ public final class Access {
         this.authorizer = authorizer;
     }
 
-    /** Access that excludes nobody, under any client id. */
+    /** Access without bans or client ID rules. */
     public Access(
             Authenticator authenticator,
             List<EnhancedAuthenticator> methods,
@@ -67,7 +67,7 @@ public final class Access {
                 AccountCheck.NONE);
     }
 
-    /** Checks a client that named no authentication method. The answer comes once, any thread. */
+    /** Authenticates a client that named no authentication method. Responds once, on any thread. */
     public void authenticate(Login login, Consumer<AuthResult.Final> answer) {
         String reason = banCheck.ofClient(login.clientId(), login.address());
         if (reason != null) {
@@ -77,7 +77,7 @@ public final class Access {
         }
     }
 
-    /** Begins an enhanced authentication; one by an unknown method is refused at its first step. */
+    /** Begins enhanced authentication. An unknown method is rejected at its first step. */
     public EnhancedAuthenticator.Exchange begin(String method, Login login) {
         EnhancedAuthenticator known = methods.get(method);
         String reason = banCheck.ofClient(login.clientId(), login.address());
@@ -99,8 +99,8 @@ public final class Access {
     }
 
     /**
-     * Why a client that was let in has to go: it was banned meanwhile, or what it has proven counts
-     * no longer. Null if it may stay.
+     * Why a connected client must be disconnected: it was banned, or its credentials were revoked.
+     * Null if it may stay.
      */
     public AuthResult.@Nullable Refused whyExpelled(Identity identity) {
         String reason = banCheck.ofClient(identity.clientId(), identity.address());
@@ -207,7 +207,7 @@ public final class Access {
         return whySubscribe(identity, filter, qos).allowed();
     }
 
-    /** Whether the client may get a message of that topic, however it subscribed. */
+    /** Whether the client may receive a message on this topic, through any subscription. */
     public boolean mayReceive(Identity identity, Topic topic) {
         return authorizer.mayReceive(identity, published(topic));
     }
@@ -217,12 +217,12 @@ public final class Access {
         return authorizer.readable(identity, pattern).relativeTo(pattern);
     }
 
-    /** True if there is nothing that the client may not do, until the generation changes. */
+    /** True if the client may do everything, until the generation changes. */
     public boolean allowsAll(Identity identity) {
         return authorizer.allowsAll(identity);
     }
 
-    /** Why {@link #mayPublish} answers as it does. */
+    /** Explains the result of {@link #mayPublish}. */
     public AccessDecision whyPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
         return isStreamTopic(topic)
                 ? new AccessDecision(
@@ -231,7 +231,7 @@ public final class Access {
                 : authorizer.decide(identity, new Operation.Publish(topic, qos, retain));
     }
 
-    /** Why {@link #maySubscribe} answers as it does. */
+    /** Explains the result of {@link #maySubscribe}. */
     public AccessDecision whySubscribe(Identity identity, TopicFilter filter, QoS qos) {
         StreamFilter stream = asReplay(filter);
         return stream == null

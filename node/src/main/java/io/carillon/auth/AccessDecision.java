@@ -68,7 +68,7 @@ public final class AccessDecision {
         return new AccessDecision(allowed, basis, () -> by() + "; " + hint);
     }
 
-    /** What decides, as the end of a sentence: with a space before it, or nothing. */
+    /** The reason as a suffix for a sentence, with a leading space; empty if there is none. */
     public String inBrackets() {
         String text = by();
         return text.isEmpty() ? "" : " (" + text + ")";

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * For clients that no check knows: they are anonymous, and let in as the policy says. A user name
- * that was not checked is not believed.
+ * Treats clients that no check recognizes as anonymous, and applies the policy to them. An
+ * unverified user name is ignored.
  */
 @AnyThread
 public record AnonymousAuthenticator(AnonymousPolicy policy) implements Authenticator {
@@ -40,7 +40,7 @@ public record AnonymousAuthenticator(AnonymousPolicy policy) implements Authenti
         };
     }
 
-    /** Behind a proxy on this host everybody would be here. */
+    /** Behind a local proxy, every client would appear to be local. */
     private static String proxied(String header) {
         return "anonymous clients are allowed from this host only, and the header "
                 + header
@@ -57,8 +57,8 @@ public record AnonymousAuthenticator(AnonymousPolicy policy) implements Authenti
     }
 
     /**
-     * A browser on this host connects for pages of whoever its user visits: they are not here.
-     * Names but {@code localhost} don't count, since a stranger's can stand for any address.
+     * A local browser connects on behalf of any site that its user visits. Only {@code localhost}
+     * counts as a local name, since a foreign name can resolve to any address.
      */
     private static boolean isOfThisHost(@Nullable String origin) {
         if (origin == null) {

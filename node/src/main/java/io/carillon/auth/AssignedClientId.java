@@ -6,8 +6,8 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
 /**
- * Makes client ids for clients that have none, and recognizes them. They can't be guessed, so a
- * client that shows one was given it.
+ * Generates and recognizes IDs for clients that send none. They are unguessable, so a client that
+ * presents one was assigned it.
  */
 @AnyThread
 public final class AssignedClientId {
@@ -16,7 +16,6 @@ public final class AssignedClientId {
 
     private AssignedClientId() {}
 
-    /** A new one. */
     public static String create(RandomGenerator random) {
         byte[] bytes = new byte[16];
         random.nextBytes(bytes);

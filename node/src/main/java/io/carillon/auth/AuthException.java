@@ -4,8 +4,8 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when something that authentication needs cannot be used, such as a file of keys. The
- * message says what, why, and what to do about it.
+ * Something that authentication needs is unusable, such as a key file. The message has the cause
+ * and the next step.
  */
 public final class AuthException extends Exception {
     private static final long serialVersionUID = 1L;
@@ -18,7 +18,7 @@ public final class AuthException extends Exception {
         super(message, cause, false, false);
     }
 
-    /** What a future failed with, in words for the log. */
+    /** Describes the failure of a future for the log. */
     public static String describe(Throwable failure) {
         Throwable cause = failure.getCause();
         if (failure instanceof CompletionException && cause != null) {

@@ -6,13 +6,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The outcome of a step of authentication. */
 public sealed interface AuthResult {
-    /** A result that decides: the client is let in or not. */
+    /** A final result: the client is accepted or rejected. */
     sealed interface Final extends AuthResult {}
 
     /**
-     * The client is who it says.
+     * The client is authenticated.
      *
-     * @param data for the client, or null; from enhanced authentication only
+     * @param data for the client, or null; only from enhanced authentication
      */
     record Accepted(Identity identity, byte @Nullable [] data) implements Final {
         public Accepted(Identity identity) {
@@ -21,10 +21,10 @@ public sealed interface AuthResult {
     }
 
     /**
-     * The client is not let in.
+     * The client is rejected.
      *
-     * @param reason an error
-     * @param cause for the log, and not for the client
+     * @param reason an error code
+     * @param cause for the log; not sent to the client
      */
     record Refused(ReasonCode reason, String cause) implements Final {
         public Refused {
@@ -43,7 +43,7 @@ public sealed interface AuthResult {
     }
 
     /**
-     * The client has to say more.
+     * The client must send another step.
      *
      * @param data for the client, or null
      */

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Asks one check after the other until one has an opinion.
+ * Tries each check in order, until one accepts or rejects the client.
  *
- * @param otherwise decides on clients that no check knows
+ * @param otherwise decides if no check recognizes the client
  */
 @AnyThread
 public record AuthenticatorChain(List<CredentialCheck> checks, Authenticator otherwise)

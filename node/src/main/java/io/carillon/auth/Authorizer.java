@@ -8,8 +8,8 @@ import io.carillon.topic.TopicScope;
 import java.util.Set;
 
 /**
- * Decides what clients may publish and subscribe to. Called on event loops: answers at once, from
- * memory.
+ * Decides what clients may publish and subscribe to. Called on event loops, so it responds
+ * immediately from memory.
  */
 @AnyThread
 public interface Authorizer {
@@ -34,7 +34,7 @@ public interface Authorizer {
         return TopicScope.of(pattern);
     }
 
-    /** True if there is nothing that the client may not do, until the generation changes. */
+    /** True if the client may do everything, until the generation changes. */
     default boolean allowsAll(Identity identity) {
         return false;
     }
@@ -49,12 +49,12 @@ public interface Authorizer {
         return Set.of();
     }
 
-    /** The filter that matches this topic only, whatever it begins with. */
+    /** The filter that matches only this topic, even if it begins with {@code $share/}. */
     static TopicFilter filterOf(Topic topic) {
         return new TopicFilter(topic.name(), null, topic.name());
     }
 
-    /** Changes whenever an answer may have changed: what is remembered of them is then stale. */
+    /** Changes whenever a decision may have changed, which invalidates cached decisions. */
     long generation();
 
     /** Everyone may do everything. */

@@ -5,15 +5,15 @@ import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps out banned clients, whatever they prove. Called on event loops: answers at once, from
- * memory.
+ * Rejects banned clients, whatever their credentials. Called on event loops, so it responds
+ * immediately from memory.
  */
 @AnyThread
 public interface BanCheck {
-    /** Why a client is not let in, for the log; null if it may prove who it is. */
+    /** Why a client is banned, for the log; null if it is not. */
     @Nullable String ofClient(String clientId, SocketAddress address);
 
-    /** Why a user is not let in, for the log; null if it is. */
+    /** Why a user is banned, for the log; null if it is not. */
     @Nullable String ofUser(String userName);
 
     /** Whether the user is banned even if it has the admin role. */
@@ -21,7 +21,7 @@ public interface BanCheck {
         return ofUser(userName) != null;
     }
 
-    /** Nobody. */
+    /** Bans nobody. */
     BanCheck NONE =
             new BanCheck() {
                 @Override

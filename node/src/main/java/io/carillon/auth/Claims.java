@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A name is a path: a dot leads into an object, or is part of a member's name.
  */
 public final class Claims {
-    /** The year 9999: a bound that keeps sums with it from overflowing. */
+    /** The end of the year 9999. This bound prevents overflows. */
     private static final double SECONDS_MAX = 253_402_300_800.0;
 
     private static final Pattern SCOPES = Pattern.compile("(.*[./:])?(scopes?|scp)");

@@ -6,17 +6,18 @@ import io.carillon.mqtt.packet.ReasonCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ties client ids to users, so that nobody takes somebody else's, with its session and its rights,
- * while it is away.
+ * Ties client IDs to users, so that nobody can take over the session and permissions of another
+ * user's offline client.
  *
- * @param certified whether certificates are checked to be for the client id: then they decide
+ * @param certified whether certificates are checked against the client ID, which then takes
+ *     precedence
  */
 @AnyThread
 public record ClientIdRule(ClientIdPolicy policy, boolean certified) {
-    /** Whoever comes first has an id. */
+    /** Any user may use any client ID. */
     public static final ClientIdRule NONE = new ClientIdRule(ClientIdPolicy.ANY, false);
 
-    /** Why a client that has proven who it is may not have its client id; null if it may. */
+    /** Why an authenticated client may not use its client ID; null if it may. */
     AuthResult.@Nullable Refused refusal(Login login, Identity identity) {
         String clientId = identity.clientId();
         if (policy == ClientIdPolicy.ANY
@@ -41,7 +42,7 @@ public record ClientIdRule(ClientIdPolicy policy, boolean certified) {
                                         : " use only its name as the client ID, optionally followed by a separator such as - and a suffix"));
     }
 
-    /** With a border between: ann is not to have what may be anna's. */
+    /** Requires a separator, so that the user ann cannot use the client IDs of anna. */
     private static boolean isLonger(String clientId, String user) {
         return clientId.startsWith(user)
                 && !Character.isLetterOrDigit(clientId.codePointAt(user.length()));

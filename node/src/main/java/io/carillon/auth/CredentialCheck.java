@@ -4,17 +4,16 @@ import io.carillon.loop.AnyThread;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** One way to tell who a client is, such as a password file; several make a chain. */
+/** One authentication method in a chain, such as a password file. */
 @AnyThread
 public interface CredentialCheck {
-    /** What the configuration, the log and operators call it. */
+    /** Its name in the configuration and the log. */
     String name();
 
     /**
-     * Checks a client. Called on its event loop, so it must not block: what hashes or asks others
-     * does so elsewhere. The answer comes exactly once, now or later, on any thread; it is empty if
-     * the client shows nothing of this kind, or a user that is not known here: then the next check
-     * of the chain decides.
+     * Called on the client's event loop, so hashing and remote calls must run elsewhere. Responds
+     * exactly once, now or later, on any thread. The response is empty if the client has no
+     * credentials of this kind or its user is unknown here; then the next check decides.
      */
     void check(Login login, Consumer<Optional<AuthResult.Final>> answer);
 

@@ -42,7 +42,7 @@ public final class FailedAttempts {
     private static final long FORGOTTEN_SECONDS = 60;
     private static final long FORGOTTEN_NANOS = TimeUnit.SECONDS.toNanos(FORGOTTEN_SECONDS);
 
-    /** How often the limit is free to a user at all addresses. */
+    /** The multiple of the limit that a user may fail across all addresses. */
     private static final int EVERYWHERE = 10;
 
     /** How long a credential is recognized after its last use: devices back off for hours. */
@@ -56,21 +56,21 @@ public final class FailedAttempts {
     /** The clients whose failures a cell counts. */
     private enum Clients {
         ALL(1, 10),
-        /** Those that don't guess, as far as it is known. */
+        /** Clients that are not known to be guessing. */
         HARMLESS(2, 30),
-        /** Those without a client id. */
+        /** Clients without a client ID. */
         NAMELESS(3, 30),
-        /** One that has logged in. */
+        /** One client that has logged in before. */
         KNOWN(4, 1),
-        /** One, whoever it tries to be: whether it guesses. */
+        /** One client across all user names, to detect whether it is guessing. */
         ONE(5, 1),
         /** Those that retry a credential which was rate-limited. */
         RETRYING(6, 3);
 
-        /** Tells their cells from those of others. */
+        /** Separates their cells from those of other kinds. */
         private final int tag;
 
-        /** How often the limit is free to all users of an address. */
+        /** The multiple of the limit that all users of an address may fail together. */
         private final int wide;
 
         Clients(int tag, int wide) {
@@ -79,7 +79,7 @@ public final class FailedAttempts {
         }
     }
 
-    /** Where one count is kept. */
+    /** The two cells of one counter. */
     private record Cells(int first, int second) {}
 
     private final AtomicLongArray table = new AtomicLongArray(2 * CELLS_PER_ROW);
@@ -94,12 +94,12 @@ public final class FailedAttempts {
     private final LongAdder heldOff;
 
     /**
-     * Nobody has failed yet.
+     * Starts without failures.
      *
-     * @param perMinute how many a user may have from one address
+     * @param perMinute the failures allowed for a user from one address
      * @param groups which addresses count as one
-     * @param clock nanoseconds that begin at 0 and only grow
-     * @param heldOff counts who was
+     * @param clock monotonic nanoseconds that start at 0
+     * @param heldOff counts the blocked attempts
      */
     public FailedAttempts(
             int perMinute, AddressGroups groups, LongSupplier clock, LongAdder heldOff) {
@@ -123,7 +123,7 @@ public final class FailedAttempts {
         this.unchecked = new SecretFingerprints(keyed, clock);
     }
 
-    /** Why what a client shows is not looked at now, which counts; null if it is. */
+    /** Blocks and counts an attempt that exceeds a limit; returns null if it may be checked. */
     public AuthResult.@Nullable Refused refusal(LoginAttempt attempt) {
         return isHeldOff(attempt)
                 ? heldOff(
@@ -133,7 +133,7 @@ public final class FailedAttempts {
                 : null;
     }
 
-    /** Holds somebody off. */
+    /** Blocks and counts an attempt. */
     public AuthResult.Refused heldOff(String cause) {
         heldOff.increment();
         return new AuthResult.Refused(ReasonCode.CONNECTION_RATE_EXCEEDED, cause);
@@ -197,12 +197,12 @@ public final class FailedAttempts {
                 <= clock.getAsLong() + RETRY_REFILL_NANOS;
     }
 
-    /** True if an address has used up the failures of all its users. */
+    /** True if an address has reached the limit for all its users together. */
     public boolean hasManyFailures(SocketAddress address) {
         return isUsedUp(Clients.ALL.wide, Clients.ALL, bytes(address), ANY);
     }
 
-    /** True if just this was wrong within the last minute, from the same address. */
+    /** True if the same credentials failed from the same address within the last minute. */
     public boolean isRepeated(LoginAttempt attempt) {
         byte[] shown = attempt.shown();
         return shown != null
@@ -213,7 +213,7 @@ public final class FailedAttempts {
                         shown);
     }
 
-    /** Counts a failure, unless it is one that was counted already. */
+    /** Counts a failure, unless it repeats one that was already counted. */
     public void add(LoginAttempt attempt) {
         byte[] from = bytes(attempt.address());
         byte[] user = attempt.user().getBytes(UTF_8);
@@ -249,8 +249,8 @@ public final class FailedAttempts {
     }
 
     /**
-     * What a client has shown is right: that is looked at from now on, whatever others do, and what
-     * else the client shows for this user unless it guesses itself.
+     * Records a success. From now on these credentials are checked despite others' failures, as are
+     * this client's other credentials for the user, unless it starts guessing.
      */
     public void succeeded(LoginAttempt attempt) {
         byte[] user = attempt.user().getBytes(UTF_8);
@@ -272,9 +272,9 @@ public final class FailedAttempts {
     }
 
     /**
-     * True if one more would be too many.
+     * True if one more failure would exceed the limit.
      *
-     * @param times how often the limit is free
+     * @param times the multiple of the limit that applies
      */
     private boolean isUsedUp(int times, Clients clients, byte[]... whose) {
         return forgottenAt(cells(clients, whose)) + costNanos / times
@@ -304,7 +304,7 @@ public final class FailedAttempts {
         return new Cells(first, CELLS_PER_ROW + second);
     }
 
-    /** Those that count as one with a client's. */
+    /** The address group of a client. */
     private byte[] bytes(SocketAddress address) {
         InetAddress host = address instanceof InetSocketAddress inet ? inet.getAddress() : null;
         return host == null

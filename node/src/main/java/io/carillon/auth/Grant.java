@@ -9,12 +9,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rights that came with a client's proof of identity, such as the claims of its token.
+ * The permissions that came with a client's credentials, such as the claims of its token.
  *
- * @param groups that its user is in
- * @param publish the only topics that it may publish to, or null if that is not said here
- * @param subscribe the only topics that it may subscribe to, or null if that is not said here
- * @param expiry when the proof ends, and the connection with it; null if never
+ * @param groups the user's groups
+ * @param publish the only topics that it may publish to; null if unrestricted
+ * @param subscribe the only topics that it may subscribe to; null if unrestricted
+ * @param expiry when the credentials expire, which ends the connection; null if never
  */
 public record Grant(
         Set<String> groups,
@@ -30,7 +30,7 @@ public record Grant(
     /** The group of a token that omits its groups. The deny rules of every group apply to it. */
     public static final String UNKNOWN_GROUP = "(unknown)";
 
-    /** Nothing but who it is. */
+    /** No groups, restrictions or expiry. */
     public static final Grant NONE = new Grant(Set.of(), null, null, null);
 
     public Grant {

@@ -7,8 +7,8 @@ import io.carillon.topic.TopicSets;
 import java.util.List;
 
 /**
- * Keeps clients to the topics of their {@link Grant}, if it names some, and beyond that to the
- * rules for all.
+ * Restricts clients to the topics of their {@link Grant}, if it names any, in addition to the
+ * general rules.
  */
 @AnyThread
 public record GrantedTopics(Authorizer rules) implements ForwardingAuthorizer {

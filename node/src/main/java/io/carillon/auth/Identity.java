@@ -83,7 +83,7 @@ public record Identity(
         return of(userName, login, Grant.NONE);
     }
 
-    /** Somebody whose proof may be withdrawn. */
+    /** A client whose credentials can be revoked. */
     public static Identity of(String userName, Login login, Proof proof) {
         return of(userName, login, Grant.NONE, proof);
     }
@@ -92,7 +92,7 @@ public record Identity(
         return of(userName, login, grant, Proof.LASTING);
     }
 
-    /** Somebody whose proof names the client id as well. */
+    /** A client whose credentials also name the client ID. */
     public static Identity forClientId(String userName, Login login, Grant grant) {
         return of(userName, login, grant, Proof.FOR_CLIENT_ID);
     }
@@ -108,7 +108,7 @@ public record Identity(
                 proof);
     }
 
-    /** Somebody who has published something and may have gone since. */
+    /** The publisher of a stored message, which may be offline. */
     public static Identity absent(String clientId, @Nullable String userName, Set<String> groups) {
         return new Identity(
                 clientId,

@@ -8,8 +8,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Hashes that nobody outside this process can make or foresee: their key is made at its start and
- * never leaves it.
+ * Hashes that cannot be predicted outside this process, because their key is random and never
+ * leaves it.
  */
 @AnyThread
 public final class KeyedHash {
@@ -22,7 +22,7 @@ public final class KeyedHash {
         this(random());
     }
 
-    /** Hashes with a key that others know, for tests. */
+    /** Uses a known key, for tests. */
     KeyedHash(byte[] key) {
         this.key = new SecretKeySpec(key, ALGORITHM);
     }
@@ -33,7 +33,7 @@ public final class KeyedHash {
         return key;
     }
 
-    /** Of these parts, in their order; where one ends and the next begins counts. */
+    /** Hashes the parts in order, including their boundaries. */
     public byte[] of(byte[]... parts) {
         ByteBuffer lengths = ByteBuffer.allocate(parts.length * Integer.BYTES);
         for (byte[] part : parts) {

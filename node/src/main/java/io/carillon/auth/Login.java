@@ -28,7 +28,7 @@ public record Login(
         SocketAddress localAddress,
         String listener) {
 
-    /** One that comes through no proxy and no browser. */
+    /** A login without a proxy or a browser. */
     public Login(
             String clientId,
             @Nullable String userName,
@@ -64,12 +64,12 @@ public record Login(
                 listener);
     }
 
-    /** True if it has proven to have a certificate. */
+    /** True if it presented a verified certificate, directly or through a proxy. */
     public boolean isCertified() {
         return certificate != null || certifiedName != null;
     }
 
-    /** True if it shows a user name or a password. */
+    /** True if it sent a user name or a password. */
     public boolean hasCredentials() {
         return userName != null || password != null;
     }

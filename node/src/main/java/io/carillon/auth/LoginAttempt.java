@@ -6,13 +6,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * An attempt to log in as a user.
  *
- * @param clientId empty if it was made by the broker
- * @param shown the password, or what is made of it; null if it can't be told from others
+ * @param clientId empty if the broker assigned it
+ * @param shown the password or a value derived from it; null if attempts cannot be compared
  */
 public record LoginAttempt(
         SocketAddress address, String clientId, String user, byte @Nullable [] shown) {
 
-    /** That of a log-in. */
     public static LoginAttempt of(Login login, String user, byte @Nullable [] shown) {
         String clientId = login.clientId();
         return new LoginAttempt(
@@ -24,7 +23,7 @@ public record LoginAttempt(
 
     @Override
     public String toString() {
-        // Without what was shown.
+        // Without the credentials.
         return "LoginAttempt[" + clientId + ", " + user + ", " + address + "]";
     }
 }

@@ -3,11 +3,11 @@ package io.carillon.auth;
 import io.carillon.loop.AnyThread;
 import org.jspecify.annotations.Nullable;
 
-/** By what a client has proven who it is, where that can be withdrawn while it is connected. */
+/** The credentials of a connected client, as far as they can be revoked. */
 @AnyThread
 @FunctionalInterface
 public interface Proof {
-    /** One that nobody withdraws here. */
+    /** Credentials that this node cannot revoke. */
     Proof LASTING = () -> null;
 
     /** The client was accepted without credentials. */
@@ -38,10 +38,16 @@ public interface Proof {
                 }
             };
 
-    /** Why it counts no longer, for the log; null while it does. Answers at once, from memory. */
+    /**
+     * Why the credentials were revoked, for the log; null while they are valid. Responds
+     * immediately from memory.
+     */
     @Nullable String whyWithdrawn();
 
-    /** True if it is good for this client id only, whatever else ties ids to users. */
+    /**
+     * True if the credentials are valid only for this client ID, which overrides the client ID
+     * rule.
+     */
     default boolean isForClientId() {
         return false;
     }

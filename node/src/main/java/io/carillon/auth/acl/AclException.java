@@ -1,6 +1,6 @@
 package io.carillon.auth.acl;
 
-/** A file of access rules that can't be used. Its message has a line for each problem. */
+/** An unusable ACL file. The message has one line per problem. */
 public final class AclException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Allows what the rules of a file do. A file whose name ends in {@code .yaml} or {@code .yml} is in
- * our own format, any other in that of Mosquitto's {@code acl_file}.
+ * Authorizes by the rules in a file. A name that ends in {@code .yaml} or {@code .yml} selects
+ * Carillon's format, and any other that of Mosquitto's {@code acl_file}.
  */
 @AnyThread
 public final class AclFile implements Authorizer {
@@ -47,9 +47,9 @@ public final class AclFile implements Authorizer {
     }
 
     /**
-     * The rules of a file. Blocks on it.
+     * Loads a file. Blocks on the disk.
      *
-     * @throws AclException if it can't be used, with all that is wrong in it
+     * @throws AclException if it is unusable, with all its problems
      */
     public static AclFile open(Path path) throws AclException {
         return open(path, false);
@@ -81,16 +81,16 @@ public final class AclFile implements Authorizer {
     }
 
     /**
-     * Reads the file again. Blocks on it. If it can't be used, the rules in force stay.
+     * Reloads the file, or keeps the current rules if it is unusable. Blocks on the disk.
      *
-     * @return why they do, or null
+     * @return the error, or null
      */
     public synchronized @Nullable String reload() {
         try {
             String text = text(path);
             rules = parse(path, text, mosquittoSemantics);
             fingerprint = checksum(text);
-            // Behind the rules: who sees this number gets answers by them.
+            // After the rules, so a thread that sees the new generation also sees them.
             generation++;
             LOG.info("reloaded {} ACL rules from {}", rules.count(), path);
             logMistakes();
@@ -101,17 +101,17 @@ public final class AclFile implements Authorizer {
         }
     }
 
-    /** How many rules are in force: one for each topic filter. */
+    /** The number of active rules, counting one per topic filter. */
     public int ruleCount() {
         return rules.count();
     }
 
-    /** True if somebody has other rights under another client id. */
+    /** True if some permissions depend on the client ID. */
     public boolean goesByClientId() {
         return rules.goByClientId();
     }
 
-    /** True if there are rules that are only about clients with a user name. */
+    /** True if some rules apply only to clients with a user name. */
     public boolean goesByUserName() {
         return rules.goByUserName();
     }

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Collects what is wrong with a file, so that all of it is named at once. */
+/** Collects the problems of a file, so that all are reported at once. */
 final class AclProblems {
     private static final int SHOWN_MAX = 20;
 
@@ -20,10 +20,10 @@ final class AclProblems {
     }
 
     /**
-     * Adds one.
+     * Adds a problem.
      *
-     * @param line where it is, from 1
-     * @param cause with the next step
+     * @param line its line number, from 1
+     * @param cause including the next step
      */
     void add(int line, String cause) {
         if (found.size() < SHOWN_MAX) {

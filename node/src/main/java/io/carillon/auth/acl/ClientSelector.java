@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clients that a rule is for: all that are in each of the sets that are not empty.
+ * The clients that a rule applies to: those that match every non-empty set.
  *
- * @param anonymous for anonymous clients only
+ * @param anonymous only anonymous clients
  */
 record ClientSelector(
         Set<String> users, Set<String> clients, Set<String> groups, boolean anonymous) {
@@ -48,7 +48,7 @@ record ClientSelector(
         return written;
     }
 
-    /** How many names it has, at least 1. */
+    /** The number of names in it, at least 1. */
     int names() {
         return Math.max(1, users.size() + clients.size() + writtenGroups().size());
     }

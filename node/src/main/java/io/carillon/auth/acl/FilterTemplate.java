@@ -29,15 +29,15 @@ public final class FilterTemplate {
 
     private final String text;
 
-    /** What stands before the first place: all of it if there is none. */
+    /** The text before the first placeholder, or all of it if there is none. */
     private final String start;
 
     private final List<Part> rest;
 
-    /** Whether the rule is one that allows. */
+    /** Whether it belongs to an allow rule. */
     private final boolean allows;
 
-    /** What all topics that it matches begin with, whoever it is about. */
+    /** The prefix of all topics that it matches, for any client. */
     private final String common;
 
     /** A placeholder, and the text up to the next one. */
@@ -49,14 +49,14 @@ public final class FilterTemplate {
         this.rest = List.copyOf(rest);
         this.allows = allows;
         String common = common(start);
-        // A wildcard in a name takes the whole level that the name is in.
+        // A wildcard in a name replaces the whole level that contains the name.
         this.common = allows || rest.isEmpty() ? common : parent(common);
     }
 
     /**
-     * A filter as it stands.
+     * A filter without placeholders.
      *
-     * @throws InvalidTopic if it is none, or that of a shared subscription
+     * @throws InvalidTopic if it is invalid, or a shared subscription
      */
     static FilterTemplate plain(String text) {
         check(text);
@@ -70,10 +70,10 @@ public final class FilterTemplate {
     }
 
     /**
-     * A filter with {@code %u} or {@code ${username}} and {@code %c} or {@code ${clientid}}.
+     * A filter with {@code %u} or {@code ${username}}, and {@code %c} or {@code ${clientid}}.
      *
-     * @param allows whether it is for a rule that allows, or for one that denies
-     * @throws InvalidTopic if no name makes it a filter
+     * @param allows true for an allow rule, false for a deny rule
+     * @throws InvalidTopic if it is invalid for every name
      */
     static FilterTemplate of(String text, boolean allows) {
         check(PLACES.matcher(text).replaceAll("x"));
@@ -126,44 +126,44 @@ public final class FilterTemplate {
         return slash < 0 ? "" : topics.substring(0, slash);
     }
 
-    /** As the file has it. */
+    /** The text as written in the file. */
     String text() {
         return text;
     }
 
-    /** True if it holds the client's id. */
+    /** True if it contains the client ID. */
     boolean namesClient() {
         return rest.stream().anyMatch(part -> !part.isUser() && part.attribute() == null);
     }
 
-    /** True if it holds the user's name. */
+    /** True if it contains the user name. */
     boolean namesUser() {
         return rest.stream().anyMatch(Part::isUser);
     }
 
-    /** How many levels its filters have, for a rule that allows. */
+    /** The number of levels in its filters, for an allow rule. */
     int levels() {
         return TopicSets.levels(text);
     }
 
-    /** Whether a topic is matched for that client. */
+    /** Whether it matches a topic for that client. */
     boolean matches(Subject subject, String topic) {
         if (!topic.startsWith(common)) {
-            return false; // mostly, and without a filter to be made
+            return false; // the common case, which avoids building the filter
         }
         String filter = of(subject);
         return filter != null && TopicSets.matches(filter, topic);
     }
 
-    /** Whether it matches, for that client, a topic that the other filter matches, too. */
+    /** Whether its filter for that client overlaps the other filter. */
     boolean meets(Subject subject, String otherFilter) {
         String filter = of(subject);
         return filter != null && TopicSets.overlap(filter, otherFilter);
     }
 
     /**
-     * The filter for a client. Null if there is none: as a name is missing, or as it would allow
-     * more than a part of one level.
+     * The filter for a client. Null if a name is missing, or if a name would allow more than a part
+     * of one level.
      */
     @Nullable String of(Subject subject) {
         if (rest.isEmpty()) {
@@ -188,7 +188,7 @@ public final class FilterTemplate {
         if (!plain) {
             return null;
         }
-        // Nobody gets at the broker's own topics by choosing a name.
+        // A chosen name must not give access to the broker's own topics.
         boolean becameReserved = start.isEmpty() && filter.charAt(0) == '$';
         return becameReserved ? null : filter.toString();
     }
@@ -204,7 +204,9 @@ public final class FilterTemplate {
         return of(Subject.of(client));
     }
 
-    /** Each level with a wildcard becomes that wildcard. Null if nothing is left of the filter. */
+    /**
+     * Replaces each level that contains a wildcard with that wildcard. Null if the filter is empty.
+     */
     private static @Nullable String withWholeWildcards(String text) {
         StringBuilder filter = new StringBuilder();
         for (String level : text.split("/", -1)) {

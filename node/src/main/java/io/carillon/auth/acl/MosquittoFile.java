@@ -12,7 +12,7 @@ import java.util.Map;
  * {@code pattern ...} for everybody, with {@code %u} and {@code %c}. Source: mosquitto.conf(5).
  */
 final class MosquittoFile {
-    /** Also no-break ones, as web pages have them. */
+    /** Includes no-break spaces, which come with text copied from web pages. */
     private static final String BLANKS = "[\\s\\h]+";
 
     private final AclProblems faults;
@@ -26,9 +26,9 @@ final class MosquittoFile {
     }
 
     /**
-     * The rules of a file's text.
+     * Parses a file's text.
      *
-     * @throws AclException if a line is none of these
+     * @throws AclException if a line is invalid
      */
     static Rules read(String file, String text) throws AclException {
         return new Rules(file, Map.of(), parse(file, text, false));
@@ -85,7 +85,7 @@ final class MosquittoFile {
                             + " [read|write|readwrite|deny] FILTER");
             return;
         }
-        // What stands alone is a filter; a filter may hold spaces behind the access.
+        // A single word is a filter. After an access type, the filter may contain spaces.
         String[] words = rest.split(BLANKS, 2);
         String access = words.length > 1 ? words[0] : "readwrite";
         String text = words.length > 1 ? words[1] : rest;

@@ -37,17 +37,17 @@ record Rule(
         return new Rule(line, allows, publish, subscribe, who, filter, QoS.EXACTLY_ONCE, true);
     }
 
-    /** Whether it is about that topic, for that client. */
+    /** Whether it applies to that client and topic. */
     boolean matches(Subject subject, String topic) {
         return filter.matches(subject, topic) && who.includes(subject);
     }
 
-    /** Whether it is about a topic that another filter matches. */
+    /** Whether it applies to that client and to a topic that the other filter matches. */
     boolean meets(Subject subject, String otherFilter) {
         return filter.meets(subject, otherFilter) && who.includes(subject);
     }
 
-    /** True if it is never about clients without a user name. */
+    /** True if it never applies to clients without a user name. */
     boolean isForUsers() {
         return !who.users().isEmpty() || !who.groups().isEmpty() || filter.namesUser();
     }

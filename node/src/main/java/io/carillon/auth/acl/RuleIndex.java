@@ -8,11 +8,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rules by whom they are for, so that only those are looked at that may be for a client. A rule
- * that names clients, users and groups stands under its clients only, and so on.
+ * Indexes rules by subject, so that a check reads only those that may apply to the client. Each
+ * rule is indexed by one of its conditions, preferring clients, then users, then groups.
  */
 final class RuleIndex {
-    /** Tells whether a rule is the one that is looked for. */
+    /** The predicate of a search. */
     @FunctionalInterface
     interface Test {
         boolean fits(Rule rule);
@@ -50,12 +50,12 @@ final class RuleIndex {
         levelsMax = rules.stream().mapToInt(rule -> rule.filter().levels()).max().orElse(0);
     }
 
-    /** The most levels that a filter has. */
+    /** The largest number of levels in any filter. */
     int levelsMax() {
         return levelsMax;
     }
 
-    /** A rule that fits, of those that may be for that client; null if none does. */
+    /** A rule for that client that passes the test, or null. */
     @Nullable Rule find(Subject subject, Test test) {
         Rule found = first(forAll, test);
         if (found == null && subject.userName() != null) {

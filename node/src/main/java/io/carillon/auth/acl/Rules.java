@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The access rules of one file. What no rule allows is forbidden, and a rule that denies wins over
- * all that allow, wherever they stand.
+ * The access rules of one file. Anything not allowed is denied, and a deny rule overrides all allow
+ * rules, regardless of order.
  */
 @AnyThread
 final class Rules implements Policy {
@@ -32,10 +32,10 @@ final class Rules implements Policy {
     private final RuleIndex subscribeAllowed;
 
     /**
-     * The rules of a file.
+     * Indexes the rules of a file.
      *
      * @param file its name, for messages
-     * @param groups the names of users by group
+     * @param groups the user names by group
      */
     Rules(String file, Map<String, Set<String>> groups, List<Rule> rules) {
         this(file, ":", groups, rules);

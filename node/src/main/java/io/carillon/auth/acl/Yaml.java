@@ -3,7 +3,7 @@ package io.carillon.auth.acl;
 import java.util.List;
 import java.util.Map;
 
-/** A part of a YAML file, with the line where it begins. All plain values are text. */
+/** A node of a YAML file, with its first line. All scalars are text. */
 sealed interface Yaml {
     int line();
 

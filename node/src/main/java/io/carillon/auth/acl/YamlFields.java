@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** The fields of a map, read as what they have to be; what they are not is a fault. */
+/** Reads the fields of a map by type, and reports mismatches as problems. */
 record YamlFields(Fields all, AclProblems faults) {
 
-    /** Adds a fault for each field that is none of these. */
+    /** Reports every other field as unknown. */
     void allow(String... known) {
         List<String> names = List.of(known);
         all.fields()
@@ -33,7 +33,7 @@ record YamlFields(Fields all, AclProblems faults) {
         return all.fields().containsKey(name);
     }
 
-    /** A field's text, or those in its list; nothing if there is no such field. */
+    /** A field's text or list of texts; empty if the field is absent. */
     List<Text> texts(String name) {
         List<Text> texts = new ArrayList<>();
         Yaml value = all.fields().get(name);
@@ -64,14 +64,14 @@ record YamlFields(Fields all, AclProblems faults) {
         return names;
     }
 
-    /** Which of several words a field has; the first if there is no such field. */
+    /** The word that a field selects; the first one if the field is absent. */
     String choice(String name, String... words) {
         Yaml value = all.fields().get(name);
         if (value == null) {
             return words[0];
         }
         if (value instanceof Text(int _, String given)) {
-            // Booleans as YAML has them, and programs in Python write them.
+            // The YAML and Python spellings of booleans.
             String word =
                     List.of("True", "TRUE", "False", "FALSE").contains(given)
                             ? given.toLowerCase(Locale.ROOT)

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads our own format: {@code groups} of users, and {@code rules}. */
+/** Reads Carillon's ACL format: {@code groups} of users, and {@code rules}. */
 final class YamlFile {
-    /** Rules times the clients, users or groups that they name. */
+    /** The limit for rules multiplied by the clients, users or groups that they name. */
     private static final long SIZE_MAX = 1_000_000;
 
     private final AclProblems faults;
@@ -26,9 +26,9 @@ final class YamlFile {
     }
 
     /**
-     * The rules of a file's text.
+     * Parses a file's text.
      *
-     * @throws AclException if there is something else in it
+     * @throws AclException if it is invalid
      */
     static Policy read(String file, String text) throws AclException {
         YamlFile reader = new YamlFile(file);

@@ -19,8 +19,8 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * Puts the events of a YAML parser together, and nothing that a hostile file could make deep, or
- * larger than itself.
+ * Builds a tree from a YAML parser's events. A hostile file cannot make it deep, or larger than the
+ * file itself.
  */
 final class YamlParts {
     private static final int DEPTH_MAX = 4;
@@ -32,9 +32,9 @@ final class YamlParts {
     }
 
     /**
-     * What a file's text holds.
+     * Parses a file's text.
      *
-     * @throws AclException if it is not YAML, or of a kind that is not wanted here
+     * @throws AclException if it is not YAML, or uses unsupported features
      */
     static Yaml read(String file, String text) throws AclException {
         AclProblems faults = new AclProblems(file);
@@ -57,7 +57,7 @@ final class YamlParts {
         throw faults.toException();
     }
 
-    /** The features of YAML that these files don't allow. */
+    /** A YAML feature that these files do not allow. */
     private static final class Unwanted extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

@@ -7,7 +7,9 @@ import io.carillon.mqtt.packet.QoS;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads one rule of our own format: as many as it has topics, each with its line. */
+/**
+ * Reads one rule in Carillon's format, and yields one rule per topic, each with its line number.
+ */
 final class YamlRule {
     private final Fields rule;
     private final YamlFields fields;

@@ -1,6 +1,6 @@
 /**
- * Access rules out of a file. {@link io.carillon.auth.acl.AclFile} keeps those in force and reads
- * them anew; {@link io.carillon.auth.acl.Rules} answers, and is made by a reader of either format.
+ * File-based access rules. {@link io.carillon.auth.acl.AclFile} holds and reloads the active rules.
+ * {@link io.carillon.auth.acl.Rules} evaluates them, and is built by the reader of either format.
  */
 @NullMarked
 package io.carillon.auth.acl;

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients with a certificate that their listener, or a proxy that it trusts, has accepted: it says
- * who they are, which client id they may have, or both.
+ * Authenticates by a certificate that the listener or a trusted proxy has verified. The certificate
+ * determines the user, the permitted client ID, or both.
  */
 @AnyThread
 public record CertificateCheck(CertificateConfig config) implements CredentialCheck {
@@ -31,7 +31,10 @@ public record CertificateCheck(CertificateConfig config) implements CredentialCh
         answer.accept(login.isCertified() ? Optional.ofNullable(judge(login)) : Optional.empty());
     }
 
-    /** Why a client may not have its client id, however it proves who it is; null if it may. */
+    /**
+     * Why the certificate forbids this client ID, for any authentication method; null if it does
+     * not.
+     */
     AuthResult.@Nullable Refused refusal(Login login) {
         if (!login.isCertified() || config.clientId() == CertificateName.NONE) {
             return null;

@@ -10,7 +10,7 @@ import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 
-/** The names that a certificate holds. */
+/** Extracts names from a certificate. */
 public final class CertificateNames {
     // Source: RFC 5280, 4.2.1.6.
     private static final int EMAIL = 1;
@@ -19,7 +19,7 @@ public final class CertificateNames {
 
     private CertificateNames() {}
 
-    /** Those of a client; a proxy tells its common name only. */
+    /** A client's names. A proxy reports only the common name. */
     public static List<String> of(Login login, CertificateName kind) {
         X509Certificate certificate = login.certificate();
         String certified = login.certifiedName();
@@ -29,7 +29,7 @@ public final class CertificateNames {
         return certified != null && kind == CertificateName.CN ? List.of(certified) : List.of();
     }
 
-    /** The names of a kind, that of the most weight first; none is blank. */
+    /** The non-blank names of a kind, the most significant first. */
     static List<String> of(X509Certificate certificate, CertificateName kind) {
         return switch (kind) {
             case NONE -> List.of();
@@ -44,7 +44,7 @@ public final class CertificateNames {
         };
     }
 
-    /** The common names of a subject as RFC 2253 writes it, the most specific first. */
+    /** The common names of a subject in RFC 2253 format, the most specific first. */
     static List<String> commonNames(String subject) {
         return parts(subject, "CN");
     }

@@ -5,7 +5,10 @@ import io.carillon.auth.EnhancedAuthenticator;
 import io.carillon.auth.Login;
 import io.carillon.loop.AnyThread;
 
-/** A method of enhanced authentication for clients whose certificate is for their client id. */
+/**
+ * Wraps a method of enhanced authentication, and first checks the client ID against the
+ * certificate.
+ */
 @AnyThread
 public record CertifiedMethod(EnhancedAuthenticator proof, CertificateCheck certificates)
         implements EnhancedAuthenticator {

@@ -1,4 +1,4 @@
-/** Clients that prove who they are by a certificate, in the TLS handshake of their listener. */
+/** Authentication by client certificate, which the listener verifies in the TLS handshake. */
 @NullMarked
 package io.carillon.auth.certificate;
 

@@ -31,7 +31,7 @@ final class KeyReader {
 
     private KeyReader() {}
 
-    /** Public keys of a file: a JSON Web Key Set, or PEM. */
+    /** Reads public keys from a JSON Web Key Set or a PEM file. */
     static TrustedKeys publicKeys(Path file) throws AuthException {
         byte[] bytes = read(file);
         try {
@@ -42,19 +42,19 @@ final class KeyReader {
         }
     }
 
-    /** Whether it holds PEM, or what has to be made PEM of. */
+    /** Whether it is PEM, or a binary format that must be converted to PEM. */
     private static boolean isPem(String text) {
         return text.contains("-----BEGIN ") || PemFile.isBinary(text);
     }
 
-    /** The keys of such a file's text. */
+    /** Parses the text of such a file. */
     static TrustedKeys parse(String text, String source) throws AuthException {
         return text.stripLeading().startsWith("{") ? keySet(text, source) : pem(text, source);
     }
 
     /**
-     * The public keys of a JSON Web Key Set. Those that can't be understood are left out: others
-     * use them. Source: RFC 7517, 5.
+     * Parses a JSON Web Key Set. Unsupported keys are skipped, since they may be meant for others.
+     * Source: RFC 7517, 5.
      */
     static TrustedKeys keySet(String json, String source) throws AuthException {
         List<JWK> keys = new ArrayList<>();
@@ -63,7 +63,7 @@ final class KeyReader {
             try {
                 JWK key = key(each);
                 if (!key.getKeyType()
-                        .equals(KeyType.OCT)) { // a secret that others can read is none
+                        .equals(KeyType.OCT)) { // a published symmetric key is not a secret
                     keys.add(key);
                 }
             } catch (ParseException | RuntimeException e) {
@@ -82,7 +82,10 @@ final class KeyReader {
         return members(json, source).isEmpty() ? TrustedKeys.NONE : keySet(json, source);
     }
 
-    /** A certificate of an earlier key may have stayed with it: the key is good without it. */
+    /**
+     * Ignores a certificate chain left over from an earlier key, since the key is usable without
+     * it.
+     */
     private static JWK key(Map<String, Object> members) throws ParseException {
         try {
             return JWK.parse(members);
@@ -108,7 +111,7 @@ final class KeyReader {
         throw new AuthException(source + " is not a set of keys (JWKS): it has no \"keys\"");
     }
 
-    /** The secret that is a file's content without its line end. */
+    /** Reads a secret: the file's content without the line ending. */
     static TrustedKeys secret(Path file, int bytesMin) throws AuthException {
         byte[] secret;
         try {

@@ -20,13 +20,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Clients whose password is a token (JWT). What is no token at all is for other checks. */
+/** Authenticates clients whose password is a JWT, and leaves other passwords to the next check. */
 @AnyThread
 public final class TokenCheck implements CredentialCheck, AutoCloseable {
-    /** Some seconds' worth: who waited for longer would have given up. Others may come back. */
+    /** A few seconds of work; a client that waited longer would have given up. */
     private static final int WAITING_MAX = 4_000;
 
-    /** A tenth of a second's worth, or some of them. */
+    /** A tenth of a second of work, or a small multiple of that. */
     private static final int THROTTLED_MAX = 500;
 
     private final TrustedIssuers issuers;
@@ -35,12 +35,12 @@ public final class TokenCheck implements CredentialCheck, AutoCloseable {
     private final CallLimiter throttledIntrospections =
             CallLimiter.forLogins(4, 4_000, System::nanoTime);
 
-    /** Verifying takes a tenth of a millisecond, or several: event loops have other clients. */
+    /** A verification takes 0.1 ms or more, which is too long for an event loop. */
     private final ThreadPoolExecutor workers;
 
     /**
-     * For addresses from which very many wrong tokens come: a right one is found among them, and
-     * the others get no more than one thread.
+     * Verifies tokens from addresses that send many invalid ones. A valid token still succeeds, but
+     * the invalid ones occupy only one thread.
      */
     private final ThreadPoolExecutor throttledWorker;
 
@@ -114,7 +114,7 @@ public final class TokenCheck implements CredentialCheck, AutoCloseable {
         answer.accept(verdict);
     }
 
-    /** A quick look, which passes over passwords: base64url in three parts at least. */
+    /** A quick test that excludes most passwords: at least three base64url parts. */
     private static boolean mayBeToken(byte[] password) {
         int dots = 0;
         for (byte each : password) {

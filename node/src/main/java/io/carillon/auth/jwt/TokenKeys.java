@@ -24,13 +24,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys by which tokens are verified: public ones, and a secret. The algorithm of a token
- * decides which of the two are looked at, so that a public key never serves as a secret. Source:
- * RFC 8725, 2.1.
+ * The keys that verify tokens: public keys and a secret. A token's algorithm selects one of the
+ * two, so a public key is never used as a secret. Source: RFC 8725, 2.1.
  */
 @AnyThread
 final class TokenKeys implements Reloadable, AutoCloseable {
-    /** Some servers know one of the two only, as Kubernetes does. Source: RFC 7517, 8.5. */
+    /** Some servers, such as Kubernetes, accept only one of the two. Source: RFC 7517, 8.5. */
     private static final String KEY_SETS = "application/jwk-set+json, application/json";
 
     private static final long FILE_REFRESH_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -84,7 +83,7 @@ final class TokenKeys implements Reloadable, AutoCloseable {
         all.forEach(KeyCache::tick);
     }
 
-    /** As many as the longest hash in use has. Source: RFC 7518, 3.2. */
+    /** The length of the longest hash in use. Source: RFC 7518, 3.2. */
     static int secretBytesMin(JwtConfig config) {
         return config.algorithms().stream()
                 .filter(each -> each.startsWith("HS"))

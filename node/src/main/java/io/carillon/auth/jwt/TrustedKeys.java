@@ -17,7 +17,7 @@ import java.util.Optional;
 record TrustedKeys(List<Entry> entries) {
     static final TrustedKeys NONE = new TrustedKeys(List.of());
 
-    /** A key as its source describes it, and as Java uses it. */
+    /** A key's JWK description and its Java representation. */
     record Entry(JWK description, Key key) {}
 
     TrustedKeys {
@@ -25,14 +25,14 @@ record TrustedKeys(List<Entry> entries) {
     }
 
     /**
-     * Those of these keys that can verify signatures.
+     * Keeps the keys that can verify signatures.
      *
      * @throws AuthException if there is none
      */
     static TrustedKeys of(List<? extends JWK> keys, String source) throws AuthException {
         List<Entry> entries = new ArrayList<>();
         for (JWK each : keys) {
-            // Of a key pair the private half comes last.
+            // For a key pair, the private key comes last.
             Optional<Key> usable =
                     each instanceof OctetKeyPair pair
                             ? EdDsa.publicKey(pair)
@@ -54,7 +54,7 @@ record TrustedKeys(List<Entry> entries) {
         return false;
     }
 
-    /** The keys that a token may be signed with: that of its key id, or those that have none. */
+    /** The candidate keys for a token: those with its key ID, or else those without an ID. */
     List<Key> matching(JWSHeader header) {
         List<Key> named = matching(JWKMatcher.forJWSHeader(header));
         if (!named.isEmpty() || header.getKeyID() == null) {

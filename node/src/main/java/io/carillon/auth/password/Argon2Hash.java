@@ -20,7 +20,7 @@ record Argon2Hash(int memoryKib, int passes, int lanes, byte[] salt, byte[] hash
         implements PasswordHash {
     static final String PREFIX = "$argon2";
 
-    /** OWASP's first choice for servers that check many passwords. */
+    /** OWASP's recommendation for servers that check many passwords. */
     private static final int MEMORY_KIB = 19 << 10;
 
     private static final int PASSES = 2;
@@ -29,15 +29,15 @@ record Argon2Hash(int memoryKib, int passes, int lanes, byte[] salt, byte[] hash
 
     private static final int LANES_MAX = 16;
 
-    /** Memory times passes: some three seconds. */
+    /** Memory times passes; about three seconds. */
     private static final int WORK_KIB_MAX = 1 << 20;
 
-    /** What {@code mosquitto_passwd} takes. */
+    /** The memory cost that {@code mosquitto_passwd} uses. */
     private static final int MOSQUITTO_KIB = 46 << 10;
 
     /**
-     * All checks at once take a quarter of the heap, which is one for the process, as this is; one
-     * of Mosquitto's hashes half of it.
+     * Concurrent checks share a quarter of the heap, or up to half of it to fit one of Mosquitto's
+     * hashes. Static, because the heap belongs to the process.
      */
     private static final int HEAP_KIB = heapKib(Runtime.getRuntime().maxMemory() >> 10);
 
@@ -89,7 +89,7 @@ record Argon2Hash(int memoryKib, int passes, int lanes, byte[] salt, byte[] hash
                 hash, hash(password, memoryKib, passes, lanes, salt, hash.length));
     }
 
-    /** The line of the file has it so. */
+    /** The format in the password file. */
     @Override
     public String toString() {
         Base64.Encoder base64 = Base64.getEncoder().withoutPadding();

@@ -5,10 +5,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 
-/** Bcrypt, as {@code htpasswd -B} and many others write it: 72 bytes of a password count. */
+/**
+ * Bcrypt, as written by {@code htpasswd -B} and many others. Only the first 72 bytes of a password
+ * count.
+ */
 @AnyThread
 record BcryptHash(String text) implements PasswordHash {
-    /** About a second and a half; each more doubles it. */
+    /** About 1.5 seconds; each increment doubles that. */
     private static final int COST_MAX = 14;
 
     private static final Pattern FORM = Pattern.compile("\\$2[aby]\\$(\\d\\d)\\$[./A-Za-z0-9]{53}");

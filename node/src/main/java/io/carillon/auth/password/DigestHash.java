@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /**
  * One round of a digest over password and salt, as {@code carillonctl import emqx} writes EMQX's
- * hashes. Whoever gets the file soon has weak passwords of it.
+ * hashes. Weak passwords are easy to crack from it.
  */
 @AnyThread
 record DigestHash(String algorithm, String saltPosition, byte[] salt, byte[] hash)

@@ -8,7 +8,7 @@ import java.security.NoSuchAlgorithmException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Hash functions of Java's own, over bytes. */
+/** The JDK's hash functions over bytes. */
 @AnyThread
 public final class Digests {
     private Digests() {}
@@ -36,8 +36,8 @@ public final class Digests {
     }
 
     /**
-     * PBKDF2 by HMAC, of which the first block is the result. Passwords are bytes here, and Java's
-     * own takes text.
+     * The first block of PBKDF2 with HMAC. Passwords are bytes here, and the JDK's implementation
+     * takes only text.
      */
     static byte[] pbkdf2(String digest, byte[] password, byte[] salt, int iterations) {
         Mac mac = mac(digest, password);
@@ -57,7 +57,7 @@ public final class Digests {
         String algorithm = "Hmac" + digest.replace("-", "");
         try {
             Mac mac = Mac.getInstance(algorithm);
-            // HMAC fills a key up with zeros, so these are the same; Java refuses an empty one.
+            // HMAC pads a key with zeros, so these are equivalent. The JDK rejects an empty key.
             mac.init(new SecretKeySpec(key.length == 0 ? new byte[1] : key, algorithm));
             return mac;
         } catch (GeneralSecurityException e) {

@@ -5,13 +5,13 @@ import java.util.Base64;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The parts of a hash's text. */
+/** Parses the fields of a hash. */
 final class Fields {
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private Fields() {}
 
-    /** Matches the whole text; {@code form} says in words what it has to be. */
+    /** Matches the whole text; {@code form} describes the expected format. */
     static Matcher match(Pattern pattern, String text, String form) throws PasswordFileException {
         Matcher matcher = pattern.matcher(text);
         if (!matcher.matches()) {
@@ -20,9 +20,9 @@ final class Fields {
         return matcher;
     }
 
-    /** A number that says how much work a check is. */
+    /** Parses a cost parameter. */
     static int cost(String what, String text, int min, int max) throws PasswordFileException {
-        // Ten digits are more than any maximum, and fit.
+        // Ten digits exceed every maximum, and fit into a long.
         long number = text.length() > 10 ? Long.MAX_VALUE : Long.parseLong(text);
         if (number < min || number > max) {
             throw new PasswordFileException(

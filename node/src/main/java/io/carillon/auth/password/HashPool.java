@@ -8,12 +8,15 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** Threads that hash: half as many as there are processors, so that the loops have the others. */
+/**
+ * The threads that hash passwords. They use half of the processors, and leave the rest to the event
+ * loops.
+ */
 @AnyThread
 public final class HashPool implements AutoCloseable {
     private static final int WAITING_MAX = 1_000;
 
-    /** Clients go after ten seconds if nothing is said: hashing for them would be in vain. */
+    /** Clients time out after ten seconds, so hashing for them later would be wasted. */
     private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(8);
 
     private final ExecutorService threads;
@@ -39,9 +42,9 @@ public final class HashPool implements AutoCloseable {
     }
 
     /**
-     * Has a thread do something when its turn comes.
+     * Queues a task.
      *
-     * @param tooLate done instead if that takes too long, or if too many wait: at once, then
+     * @param tooLate runs instead if the task waited too long, or immediately if the queue is full
      */
     public void run(Runnable task, Runnable tooLate) {
         long asked = nanoTime.getAsLong();
@@ -60,7 +63,7 @@ public final class HashPool implements AutoCloseable {
         return nanoTime.getAsLong();
     }
 
-    /** Ends the threads; who waits gets no answer. */
+    /** Stops the threads. Queued tasks get no response. */
     @Override
     public void close() {
         threads.shutdownNow();

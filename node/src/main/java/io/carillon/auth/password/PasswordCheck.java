@@ -121,9 +121,9 @@ public final class PasswordCheck implements CredentialCheck {
                 login, name, valid.isEmpty() ? password : valid.getFirst().bind(password));
     }
 
-    /** Why a password is not hashed; null if it is. */
+    /** Why a password is rejected without hashing it; null if it should be hashed. */
     private @Nullable Refused refusal(LoginAttempt attempt, boolean known) {
-        // Others may know better than we did a minute ago.
+        // A later check may accept a user that is unknown here.
         if ((known || !othersFollow) && failures.isRepeated(attempt)) {
             counts.refused().increment();
             return new Refused(

@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The users that a file names, in lines of {@code USER:HASH}; {@code #} begins a comment. It is
- * taken up whole or not at all.
+ * A file of {@code USER:HASH} lines, in which {@code #} begins a comment. It is loaded completely
+ * or not at all.
  */
 @AnyThread
 public final class PasswordFile implements UserSource {
@@ -53,9 +53,9 @@ public final class PasswordFile implements UserSource {
     }
 
     /**
-     * Reads a file. Blocks on it.
+     * Loads a file. Blocks on the disk.
      *
-     * @throws PasswordFileException if it can't be used, with the line and the cause
+     * @throws PasswordFileException if it is unusable, with the line and the cause
      */
     public static PasswordFile open(Path path) throws PasswordFileException {
         PasswordFile file = new PasswordFile(path);
@@ -69,12 +69,12 @@ public final class PasswordFile implements UserSource {
         return path;
     }
 
-    /** Those in force. */
+    /** The current users. */
     public Users users() {
         return users;
     }
 
-    /** Has somebody told each time that users may have changed, on the thread that reads them. */
+    /** Registers a listener that runs on the loading thread whenever users may have changed. */
     public void listen(Runnable listener) {
         listeners.add(listener);
     }
@@ -96,9 +96,9 @@ public final class PasswordFile implements UserSource {
     }
 
     /**
-     * Reads the file again. Blocks on it. If it can't be used, the users in force stay.
+     * Reloads the file, or keeps the current users if it is unusable. Blocks on the disk.
      *
-     * @return why they do, or null
+     * @return the error, or null
      */
     public synchronized @Nullable String reload() {
         try {
@@ -115,19 +115,18 @@ public final class PasswordFile implements UserSource {
         }
     }
 
-    /** Hashes of a new password for the file: takes part of a second of CPU. */
+    /** Hashes a new password for the file, which takes a fraction of a second of CPU. */
     public static List<String> hash(byte[] password, boolean scram) {
         return NewPassword.chosen(password).hash(scram, Optional.empty());
     }
 
     /**
-     * Gives a user these hashes in place of all that it has, in the file and in force. Blocks on
-     * the disk.
+     * Replaces a user's hashes, in the file and in memory. Blocks on the disk.
      *
-     * @param hashes none to remove the user
+     * @param hashes empty to remove the user
      * @return whether the file had the user
-     * @throws PasswordFileException if the file has an error or can't be written; then nothing has
-     *     changed
+     * @throws PasswordFileException if the file is invalid or cannot be written; nothing has
+     *     changed then
      */
     public synchronized boolean set(String user, List<String> hashes) throws PasswordFileException {
         PasswordLine.checkUser(user);
@@ -229,8 +228,8 @@ public final class PasswordFile implements UserSource {
     }
 
     /**
-     * Finds out whether {@link #set} would succeed: before somebody types a password. Blocks on the
-     * disk.
+     * Checks whether {@link #set} would succeed, before the operator types a password. Blocks on
+     * the disk.
      *
      * @throws PasswordFileException if it would not
      */
@@ -288,9 +287,7 @@ public final class PasswordFile implements UserSource {
         }
     }
 
-    /**
-     * Puts a new file in the place of the old one: nobody sees half of it, after a crash neither.
-     */
+    /** Replaces the file atomically, also across a crash. */
     private void write(String text) throws PasswordFileException {
         try {
             Path file = path.toRealPath();
@@ -313,7 +310,7 @@ public final class PasswordFile implements UserSource {
         }
     }
 
-    /** An empty file beside the old one, unless that is not to be changed. */
+    /** Creates an empty file beside the old one, unless that is read-only. */
     private static Path newFile(Path old) throws IOException {
         if (!Files.isWritable(old)) {
             throw new AccessDeniedException(old.toString());

@@ -2,21 +2,21 @@ package io.carillon.auth.password;
 
 import io.carillon.loop.AnyThread;
 
-/** The stored hash of a password: enough to check it. Each kind bounds what a check costs. */
+/** The stored hash of a password. Each kind limits the cost of a check. */
 @AnyThread
 public sealed interface PasswordHash
         permits Argon2Hash, BcryptHash, DigestHash, Pbkdf2Hash, SaltedHash, ScramKeys, SecretHash {
-    /** What operators call its kind. */
+    /** The name of its algorithm, for operators. */
     String kind();
 
-    /** Checks a password; takes up to seconds of CPU, so never on a loop. */
+    /** Checks a password. This can take seconds of CPU, so never call it on a loop. */
     boolean matches(byte[] password);
 
     /**
-     * Reads a hash, of any kind.
+     * Parses a hash of any kind.
      *
-     * @throws PasswordFileException if it is none, or too costly to check; the message doesn't show
-     *     it
+     * @throws PasswordFileException if it is invalid or too expensive to check; the message omits
+     *     the hash
      */
     static PasswordHash parse(String text) throws PasswordFileException {
         if (text.startsWith(Argon2Hash.PREFIX)) {

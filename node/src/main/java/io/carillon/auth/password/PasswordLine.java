@@ -8,10 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A line {@code USER:HASH} of the password file. A user has several if its hashes are of several
- * kinds.
- */
+/** A {@code USER:HASH} line of the password file. A user has one line per kind of hash. */
 record PasswordLine(String user, String hash) {
     private static final int USER_LENGTH_MAX = 1_024;
 
@@ -20,10 +17,10 @@ record PasswordLine(String user, String hash) {
     }
 
     /**
-     * Reads a line; null if it is empty or a comment. Blanks around the colon, and what is behind a
-     * further one, mean nothing, as in Mosquitto's files.
+     * Parses a line; null if it is empty or a comment. As in Mosquitto, spaces around the colon and
+     * anything after a second colon are ignored.
      *
-     * @throws PasswordFileException if it is neither
+     * @throws PasswordFileException if it is invalid
      */
     static @Nullable PasswordLine parse(String line) throws PasswordFileException {
         String text = TextFile.strip(line);
@@ -40,7 +37,7 @@ record PasswordLine(String user, String hash) {
         return new PasswordLine(user, hash(TextFile.strip(text.substring(colon + 1))));
     }
 
-    /** SCRAM keys are the only ones with colons of their own. */
+    /** Only SCRAM keys contain colons. */
     private static String hash(String text) {
         int end = text.startsWith(ScramKeys.PREFIX) ? -1 : text.indexOf(':');
         return end < 0 ? text : text.substring(0, end).strip();
@@ -51,7 +48,7 @@ record PasswordLine(String user, String hash) {
     }
 
     /**
-     * Refuses names that a line can't hold.
+     * Rejects names that cannot be stored in a line.
      *
      * @throws PasswordFileException with the cause
      */

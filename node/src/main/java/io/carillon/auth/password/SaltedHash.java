@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /**
  * One round of SHA-512 over password and salt, as {@code mosquitto_passwd} wrote it before 2.0.
- * Whoever gets the file soon has weak passwords of it.
+ * Weak passwords are easy to crack from it.
  */
 @AnyThread
 record SaltedHash(byte[] salt, byte[] hash) implements PasswordHash {

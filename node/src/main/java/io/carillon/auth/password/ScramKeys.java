@@ -22,9 +22,7 @@ public record ScramKeys(
         implements PasswordHash {
     static final String PREFIX = "SCRAM-";
 
-    /**
-     * RFC 7677, 4 has it as the least. Clients pay for more with each log-in, and some are small.
-     */
+    /** The minimum in RFC 7677, 4. More iterations slow down every login of a small device. */
     private static final int ITERATIONS_MIN = 4_096;
 
     private static final int ITERATIONS = 16_384;
@@ -71,7 +69,7 @@ public record ScramKeys(
         return PREFIX + digest;
     }
 
-    /** True if a client can't tell them from others by what it is asked for. */
+    /** True if their challenges have the same iteration count and salt length. */
     boolean looksLike(ScramKeys other) {
         return iterations == other.iterations && salt.length == other.salt.length;
     }
@@ -82,7 +80,7 @@ public record ScramKeys(
         return MessageDigest.isEqual(storedKey, storedKey(digest, salted));
     }
 
-    /** The line of the file has it so. */
+    /** The format in the password file. */
     @Override
     public String toString() {
         Base64.Encoder base64 = Base64.getEncoder();
@@ -104,8 +102,8 @@ public record ScramKeys(
     }
 
     /**
-     * As clients prepare it, so that it matters not how a keyboard composes an ü. What is no text,
-     * or holds what the profile prohibits, is taken as it is. Source: RFC 5802, 2.2.
+     * Normalizes a password as clients do, so that it does not matter how an ü was composed.
+     * Invalid or prohibited text is used unchanged. Source: RFC 5802, 2.2.
      */
     private static byte[] prepared(byte[] password) {
         String text = new String(password, UTF_8);

@@ -17,13 +17,13 @@ public final class User {
     private final List<String> texts;
     private final List<PasswordHash> hashes;
 
-    /** The keyed hash of the password that was right last. */
+    /** The keyed hash of the last verified password. */
     private volatile byte @Nullable [] proven;
 
     /**
-     * A user.
+     * Creates a user.
      *
-     * @param texts the hashes as the file has them; at least one
+     * @param texts the hashes as written in the file; at least one
      */
     User(String name, List<String> texts, List<PasswordHash> hashes) {
         this.name = name;
@@ -75,7 +75,7 @@ public final class User {
                 .findFirst();
     }
 
-    /** True if a line of the file says of it what it did. */
+    /** True if its hashes are unchanged. */
     boolean hasHashes(List<String> others) {
         return texts.equals(others);
     }
@@ -84,20 +84,20 @@ public final class User {
         return texts.get(hashes.indexOf(hash));
     }
 
-    /** Checks a password; takes up to seconds of CPU. */
+    /** Checks a password, which can take seconds of CPU. */
     boolean hasPassword(byte[] password) {
         return best().matches(password);
     }
 
     /**
-     * A password with the hashes that it is compared with: what was wrong may be right once these
-     * have changed.
+     * Binds a password to the current hashes, because a wrong password may become right when they
+     * change.
      */
     byte[] bind(byte[] password) {
         return Digests.hmac("SHA-256", String.join("\n", texts).getBytes(UTF_8), password);
     }
 
-    /** Keeps in mind that this password is right. */
+    /** Caches a verified password. */
     void prove(byte[] password, KeyedHash keyed) {
         proven = keyed.of(name.getBytes(UTF_8), password);
     }
@@ -112,7 +112,7 @@ public final class User {
                 && MessageDigest.isEqual(known, keyed.of(name.getBytes(UTF_8), password));
     }
 
-    /** SCRAM's keys check a password too, where there is nothing else. */
+    /** SCRAM keys verify a password only if there is no other hash. */
     PasswordHash best() {
         for (PasswordHash hash : hashes) {
             if (!(hash instanceof ScramKeys)) {

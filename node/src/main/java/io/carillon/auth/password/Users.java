@@ -43,10 +43,10 @@ public final class Users {
     }
 
     /**
-     * Reads the text of a file.
+     * Parses a file's text.
      *
-     * @param before whoever has the same hashes there stays as it is, with what it has proven
-     * @throws PasswordFileException with the number of the first line that is wrong
+     * @param before the previous users; unchanged ones keep their cached passwords
+     * @throws PasswordFileException with the number of the first invalid line
      */
     static Users parse(String text, Users before) throws PasswordFileException {
         Map<String, List<String>> texts = new LinkedHashMap<>();
@@ -99,8 +99,9 @@ public final class Users {
     }
 
     /**
-     * Who has a password knows all SCRAM keys that are made of it, and their salt. The salts of
-     * other hashes are told to nobody; and where there are none, two users know more than one.
+     * A user can derive their own SCRAM keys, and learns their salt. The salts of other hashes are
+     * never disclosed, so those are preferred. Otherwise the secret depends on the keys of more
+     * than one user.
      */
     private static String secret(Collection<List<String>> hashesOfUsers) {
         return hashesOfUsers.stream()
@@ -115,7 +116,7 @@ public final class Users {
                                         .collect(Collectors.joining("\n")));
     }
 
-    /** One password to log in with, and one set of keys for each SCRAM method. */
+    /** A user has one password hash, and one set of keys per SCRAM method. */
     static boolean isSameUse(PasswordHash one, PasswordHash other) {
         return one instanceof ScramKeys || other instanceof ScramKeys
                 ? one.kind().equals(other.kind())
@@ -160,28 +161,28 @@ public final class Users {
         return fingerprint;
     }
 
-    /** All, by name. */
+    /** All users, sorted by name. */
     public List<User> all() {
         return sorted;
     }
 
     /**
-     * Somebody whose password takes as long to check as if there were a user of that name: always
-     * the same one for a name. Null if there is nobody, and so nothing to hide.
+     * A user whose hash is checked for an unknown name, so that the timing does not reveal it.
+     * Always the same one for a name. Null if there are no users.
      */
     @Nullable User decoy(String name) {
         return sorted.isEmpty() ? null : sorted.get(Math.floorMod(name.hashCode(), sorted.size()));
     }
 
     /**
-     * What no user knows, and all nodes with the same file do, also after a restart; empty if there
-     * are no users.
+     * A secret that no user knows, but that is equal on all nodes with the same file and across
+     * restarts. Empty if there are no users.
      */
     public String secret() {
         return secret;
     }
 
-    /** Keys of a SCRAM method: one for each way that they look to clients. */
+    /** One example of each challenge shape that a SCRAM method has. */
     public List<ScramKeys> examples(String method) {
         return examples.getOrDefault(method, List.of());
     }

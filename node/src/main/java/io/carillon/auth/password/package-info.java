@@ -1,7 +1,7 @@
 /**
- * Users and their passwords, in a file that people and the admin API change ({@link
- * io.carillon.auth.password.PasswordFile}), and the check of log-ins against it ({@link
- * io.carillon.auth.password.PasswordCheck}). A password itself is kept nowhere.
+ * Password authentication: a file that operators and the admin API change ({@link
+ * io.carillon.auth.password.PasswordFile}), and the check of logins against it ({@link
+ * io.carillon.auth.password.PasswordCheck}). Passwords themselves are never stored.
  */
 @NullMarked
 package io.carillon.auth.password;

@@ -23,7 +23,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Another service that is asked over HTTP. Each answer is bounded in time and size. */
+/** An HTTP client for an external service. Each response is limited in time and size. */
 @AnyThread
 public final class RemoteService implements AutoCloseable {
     private static final long ANSWER_BYTES_MAX = 1 << 20;
@@ -33,9 +33,9 @@ public final class RemoteService implements AutoCloseable {
     private final HttpClient client;
 
     /**
-     * Connects when it is asked, not now. Reads the file of authorities, and blocks on that.
+     * Connects on first use. Blocks to read the CA file.
      *
-     * @throws AuthException if that file is no good
+     * @throws AuthException if that file is unusable
      */
     public RemoteService(RemoteConfig config) throws AuthException {
         this(config, config.authority().isPresent() ? trusting(config.authority().get()) : null);
@@ -46,7 +46,7 @@ public final class RemoteService implements AutoCloseable {
         this.config = config;
         HttpClient.Builder builder =
                 HttpClient.newBuilder()
-                        // Java's offer to go on with HTTP/2 makes some services fail.
+                        // The JDK's offer to upgrade to HTTP/2 makes some services fail.
                         .version(HttpClient.Version.HTTP_1_1)
                         .connectTimeout(Duration.ofMillis(config.timeoutMillis()));
         if (tls != null) {
@@ -66,7 +66,7 @@ public final class RemoteService implements AutoCloseable {
                         request,
                         BodyHandlers.limiting(
                                 BodyHandlers.ofString(StandardCharsets.UTF_8), ANSWER_BYTES_MAX));
-        // The request's own timeout ends with the headers of the answer.
+        // The request's own timeout covers only the response headers.
         return exchange.copy()
                 .orTimeout(config.timeoutMillis(), TimeUnit.MILLISECONDS)
                 .whenComplete(
@@ -106,7 +106,7 @@ public final class RemoteService implements AutoCloseable {
         }
     }
 
-    /** Ends it; what is under way fails. */
+    /** Closes the client, and fails the requests in flight. */
     @Override
     public void close() {
         client.shutdownNow();

@@ -1,4 +1,4 @@
-/** Other services that the broker asks about clients, over HTTP. */
+/** HTTP clients for external authentication and authorization services. */
 @NullMarked
 package io.carillon.auth.remote;
 

@@ -36,7 +36,7 @@ public final class ScramAuthenticator implements EnhancedAuthenticator {
     private final byte[] secret = new byte[32];
 
     /**
-     * SCRAM by that digest.
+     * Creates the method for a digest.
      *
      * @param digest {@code SHA-256} or {@code SHA-512}
      */
@@ -74,11 +74,9 @@ public final class ScramAuthenticator implements EnhancedAuthenticator {
         return source.lookup(user);
     }
 
-    /**
-     * The keys of a user; if it has none, some that no password fits and that look like its own.
-     */
+    /** A user's keys. For an unknown user, decoy keys that look real and match no password. */
     ScramKeys keys(String user, Credentials credentials) {
-        // Made in any case, so that the time doesn't tell either.
+        // Always computed, so that the timing does not reveal whether the user exists.
         ScramKeys madeUp = madeUp(user, source.decoys());
         return credentials.valid().stream()
                 .findFirst()
@@ -87,8 +85,8 @@ public final class ScramAuthenticator implements EnhancedAuthenticator {
     }
 
     /**
-     * Always the same salt for a name, at all nodes and after a restart, too; and as many
-     * iterations as users have: else these would show which users there are.
+     * Decoy keys. The salt for a name is equal on all nodes and across restarts, and the iteration
+     * count matches real users; otherwise they would reveal which users exist.
      */
     private ScramKeys madeUp(String user, Users users) {
         String known = users.secret();
@@ -109,7 +107,7 @@ public final class ScramAuthenticator implements EnhancedAuthenticator {
                 nobodyKnows);
     }
 
-    /** Another one for each method: users have other salts for each, too. */
+    /** Differs per method, as the salts of real users do. */
     private byte[] hash(byte[] key, String what, String user) {
         return Digests.hmac("SHA-512", key, (what + " " + method() + " " + user).getBytes(UTF_8));
     }

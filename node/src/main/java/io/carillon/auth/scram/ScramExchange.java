@@ -26,12 +26,15 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One client's log-in by SCRAM: its first message, our challenge, its proof, ours. */
+/**
+ * One SCRAM login: the client's first message, the challenge, the client's proof and the server's
+ * proof.
+ */
 @AnyThread
 final class ScramExchange implements EnhancedAuthenticator.Exchange {
     private static final int NONCE_BYTES = 18;
 
-    /** The state after the first message and our answer to it. */
+    /** The state after the challenge. */
     private record Challenged(
             ScramText.First first,
             Credentials credentials,
@@ -97,7 +100,7 @@ final class ScramExchange implements EnhancedAuthenticator.Exchange {
                     "the SCRAM header or nonce differs from the first message");
         }
         String user = before.first().user();
-        // Again: many may have got their challenges before the first of them failed.
+        // Checked again, because many clients may be challenged before the first one fails.
         Refused heldOff = failures.refusal(attempt(user));
         if (heldOff != null) {
             return heldOff;
@@ -130,12 +133,14 @@ final class ScramExchange implements EnhancedAuthenticator.Exchange {
         return new Accepted(Identity.of(user, login, proof), signature.getBytes(UTF_8));
     }
 
-    /** A proof is another one each time, also of the same password. */
+    /** A proof differs each time, even for the same password. */
     private LoginAttempt attempt(String user) {
         return LoginAttempt.of(login, user, null);
     }
 
-    /** The proof hides the client's key, of which we have the digest, by a signature. */
+    /**
+     * The proof is the client key XOR a signature, and the stored key is the client key's digest.
+     */
     private boolean isProof(String text, ScramKeys keys, byte[] signed) throws ScramText.Malformed {
         byte[] signature = Digests.hmac(method.digest(), keys.storedKey(), signed);
         byte[] clientKey;

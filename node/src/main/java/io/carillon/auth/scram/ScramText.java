@@ -18,7 +18,7 @@ final class ScramText {
     private static final Pattern FINAL =
             Pattern.compile("(c=([\\w+/=]+),r=(" + NONCE + ")(?:,.*)?),p=([\\w+/=]+)");
 
-    /** A message that is none; the text says what was expected. No stack trace. */
+    /** A malformed message; the text says what was expected. Has no stack trace. */
     static final class Malformed extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -75,14 +75,14 @@ final class ScramText {
                 return parts;
             }
         } catch (CharacterCodingException e) {
-            // No text, so not of that form either.
+            // Not text, so it is malformed too.
         }
         throw new Malformed("SCRAM expects " + form);
     }
 
-    /** Undoes what lets a name have commas and equals signs. */
+    /** Unescapes the commas and equals signs in a name. */
     private static String name(String escaped) throws Malformed {
-        // A comma in their place: nothing that was apart becomes another of them.
+        // Replaced with a comma, so that the neighbors cannot join into a new escape.
         if (escaped.isEmpty() || escaped.replace("=2C", ",").replace("=3D", ",").contains("=")) {
             throw new Malformed("a user name has =2C for a comma and =3D for an equals sign");
         }

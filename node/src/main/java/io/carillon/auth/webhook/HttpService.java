@@ -63,7 +63,7 @@ public final class HttpService implements Reloadable, AutoCloseable {
             if (parts.length != 2) {
                 throw new IllegalArgumentException("there is no colon");
             }
-            // Says now what it would say of each request: some names are not for us to set.
+            // Fails now instead of on every request if the header name is restricted.
             var _ = HttpRequest.newBuilder().header(parts[0], parts[1]);
             return parts;
         } catch (IllegalArgumentException _) { // its message quotes the value

@@ -15,7 +15,9 @@ import java.util.Locale;
  * [out | in | both [QOS [LOCAL-PREFIX REMOTE-PREFIX]]]}, with {@code ""} for an empty field.
  *
  * @param pattern what follows the prefix, with wildcards; empty if each prefix is a whole topic
- * @param qos the highest QoS at which messages are forwarded
+ * @param qos the highest QoS at which messages are forwarded, 0 to 2
+ * @param localPrefix the topic prefix on this broker; without wildcards, may be empty
+ * @param remotePrefix the topic prefix on the remote broker
  */
 public record BridgeTopic(
         String pattern, Direction direction, int qos, String localPrefix, String remotePrefix) {

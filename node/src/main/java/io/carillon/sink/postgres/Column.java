@@ -39,7 +39,7 @@ record Column(
         }
         Field only = template.onlyField();
         if (only != null && type.isJson() && !template.isPayload()) {
-            return Templates.json(template, message); // removes the quotes of a JSON string
+            return Templates.json(template, message); // a JSON column needs a string's quotes
         }
         // The broker's own clock may be stored at whatever precision the column has.
         boolean ownTime = only != null && only.kind() == Field.Kind.TIME;
