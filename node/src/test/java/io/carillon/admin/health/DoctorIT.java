@@ -98,7 +98,10 @@ final class DoctorIT {
 
         var _ = publisher.publishing(Message.of("lost", SECRET, 1));
         node.await("the warning", () -> ctl.run("cluster", "status").contains("(queue-full): 1."));
-        ctl.expect("CarillonMessagesDropped \\(n1\\).*\\n +Fix: ", "doctor", "--fail-on=never");
+        ctl.expect(
+                "CarillonMessagesDropped \\(n1\\).*\\n +Since: .*\\n +Effect: .*\\n +Fix: ",
+                "doctor",
+                "--fail-on=never");
 
         double timed = node.metric("carillon_delivery_seconds_count");
         connect(node, ClientOptions.durableSession("offline")).receive(100);
@@ -117,7 +120,7 @@ final class DoctorIT {
     void theBundleHasNoSecretsOrPayloads() throws IOException {
         connect(node, ClientOptions.transientSession("hook"))
                 .publish(Message.of("hook/1", SECRET, 1));
-        node.await("a sink warning", () -> ctl.run("doctor").contains("CarillonSink"));
+        node.await("a sink warning", () -> ctl.run("doctor").contains("only GET and HEAD"));
         String file = folder.resolve("support.zip").toString();
         ctl.expect("Wrote", "doctor", "--fail-on=never", "--bundle", file);
         ctl.expect(1, "already exists", "doctor", "--bundle", file);
@@ -139,6 +142,7 @@ final class DoctorIT {
             assertTrue(all.indexOf(part) >= 0, part);
         }
         assertEquals(-1, all.indexOf(SECRET));
+        assertEquals(-1, all.indexOf("only GET and HEAD"), "the target's response");
         assertEquals(-1, all.indexOf("missing.txt"));
     }
 

@@ -10,6 +10,7 @@ import io.carillon.api.v1.Cluster;
 import io.carillon.api.v1.ClusterServiceGrpc;
 import io.carillon.api.v1.DiagnosisServiceGrpc;
 import io.carillon.api.v1.DoctorServiceGrpc;
+import io.carillon.api.v1.Finding;
 import io.carillon.api.v1.GetClusterRequest;
 import io.carillon.api.v1.GetConfigurationRequest;
 import io.carillon.api.v1.GetHistoryRequest;
@@ -94,8 +95,8 @@ final class SupportBundle {
     private List<String> collect(Checkup checkup) throws IOException {
         var clusters = ClusterServiceGrpc.newBlockingStub(calls);
         Cluster cluster = clusters.getCluster(GetClusterRequest.getDefaultInstance());
-        addJson("findings.json", () -> checkup);
-        addJson("cluster.json", () -> cluster);
+        addJson("findings.json", () -> withoutDetails(checkup));
+        addJson("cluster.json", () -> withoutDetails(cluster));
         addJson("shards.json", () -> clusters.listShards(ListShardsRequest.getDefaultInstance()));
         addJson(
                 "endpoints.json",
@@ -118,6 +119,22 @@ final class SupportBundle {
             add("missing.txt", String.join("\n", missing) + "\n");
         }
         return missing;
+    }
+
+    /** A finding's details can quote a target's error or name a user. */
+    private static Checkup withoutDetails(Checkup checkup) {
+        Checkup.Builder copy = checkup.toBuilder();
+        copy.getFindingsBuilderList().forEach(Finding.Builder::clearDetails);
+        copy.getEndedProblemsBuilderList().forEach(Finding.Builder::clearDetails);
+        return copy.build();
+    }
+
+    private static Cluster withoutDetails(Cluster cluster) {
+        Cluster.Builder copy = cluster.toBuilder();
+        copy.getWarningsBuilderList().forEach(Finding.Builder::clearDetails);
+        copy.getNoticesBuilderList().forEach(Finding.Builder::clearDetails);
+        copy.getEndedProblemsBuilderList().forEach(Finding.Builder::clearDetails);
+        return copy.build();
     }
 
     private void addNode(String node) throws IOException {
