@@ -23,6 +23,8 @@ import io.carillon.shard.api.SharedSettings;
 import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.api.WorkQueueStatus;
 import io.carillon.shard.store.Spaces;
+import io.carillon.storage.Batch;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
@@ -126,6 +128,31 @@ class WorkQueueTest {
                 };
         node.advanceSeconds(2);
         assertEquals(rows, node.rows(Spaces.COUNTERS).size());
+    }
+
+    /** A job's removal and the deletion of its row are separate records. */
+    @Test
+    void aFailureRowThatOutlivedTheLastJobIsDeleted() {
+        publish(1);
+        List<String> rows = node.rows(Spaces.COUNTERS);
+        worker(node).leave();
+        try (Batch failed = node.memory.newBatch()) {
+            for (byte[] key : node.memory.keys(Spaces.COUNTERS)) {
+                if (!rows.contains("counters " + HexFormat.of().formatHex(key))) {
+                    failed.put(Spaces.COUNTERS, key, node.memory.get(Spaces.COUNTERS, key));
+                }
+            }
+            assertEquals(List.of("t=0"), worker(node).takeMessages());
+            node.advanceSeconds(2);
+            node.memory.write(failed);
+            node.memory.sync();
+        }
+        assertEquals(rows.size() + 1, node.rows(Spaces.COUNTERS).size());
+
+        node = node.crash();
+        node.advanceSeconds(2);
+
+        assertEquals(rows, node.rows(Spaces.COUNTERS));
     }
 
     @Test

@@ -91,24 +91,22 @@ final class JobStore {
     /** The next committed jobs; empty if there are none. */
     List<Job> readNext() {
         List<Queued> page = readPage();
-        if (page.isEmpty()) {
-            return List.of();
-        }
         NavigableMap<Long, JobFailures> stored = inherited == null ? failures.readAll() : inherited;
         if (inherited == null) {
             stored.headMap(readSeq).clear(); // read before a rewind
         }
         inherited = stored;
-        readSeq = page.getLast().seq() + 1;
         List<Job> jobs = new ArrayList<>(page.size());
         for (Queued entry : page) {
+            readSeq = entry.seq() + 1;
             jobs.add(
                     toJob(
                             entry,
                             Objects.requireNonNullElse(
                                     stored.remove(entry.seq()), JobFailures.NONE)));
         }
-        while (!stored.isEmpty() && stored.firstKey() < readSeq) { // purged or expired while unread
+        // These jobs left unread, or a former leader failed before it deleted their rows.
+        while (!stored.isEmpty() && stored.firstKey() < Math.max(readSeq, outbox().oldestSeq())) {
             failures.delete(stored.firstKey());
             stored.pollFirstEntry();
         }
