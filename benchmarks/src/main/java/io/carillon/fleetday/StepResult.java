@@ -53,24 +53,25 @@ record StepResult(
                         .reduce(0L, Math::max);
         return List.of(
                 name,
-                format("%,.0f", endSecond() - startSecond()),
-                format("%,d µs per %s", cpuMicros / Math.max(1, operations), operation),
-                format("%,d MiB", residentBytes >> 20),
+                String.format(Locale.ROOT, "%,.0f", endSecond() - startSecond()),
+                String.format(
+                        Locale.ROOT,
+                        "%,d µs per %s",
+                        cpuMicros / Math.max(1, operations),
+                        operation),
+                String.format(Locale.ROOT, "%,d MiB", residentBytes >> 20),
                 millis(counts.busyWaits(), 99),
                 millis(counts.busyWaits(), 100),
                 millis(counts.reportWaits(), 99),
                 millis(counts.reportWaits(), 100),
-                format("%,d", counts.failedConnects()),
-                format("%,d", counts.rejected()));
+                String.format(Locale.ROOT, "%,d", counts.failedConnects()),
+                String.format(Locale.ROOT, "%,d", counts.rejected()));
     }
 
     private static String millis(Histogram micros, double percentile) {
         return micros.getTotalCount() == 0
                 ? "–"
-                : format("%,.0f ms", micros.getValueAtPercentile(percentile) / 1e3);
-    }
-
-    private static String format(String pattern, Object... values) {
-        return String.format(Locale.ROOT, pattern, values);
+                : String.format(
+                        Locale.ROOT, "%,.0f ms", micros.getValueAtPercentile(percentile) / 1e3);
     }
 }

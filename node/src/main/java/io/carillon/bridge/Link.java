@@ -23,8 +23,6 @@ import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Two connections that belong together: the other broker's first, then this one's. Each ends with
@@ -32,7 +30,6 @@ import org.slf4j.LoggerFactory;
  */
 @OnEventLoop
 final class Link implements MqttClient.User {
-    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.bridge");
     private static final int OPEN_SECONDS_MAX = 30;
 
     /** While bytes arrive: a TLS handshake at 2,400 bit/s takes longer than one period. */

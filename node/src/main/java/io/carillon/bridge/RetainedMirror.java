@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -298,7 +299,7 @@ final class RetainedMirror {
         }
     }
 
-    private static <V> void remember(LinkedHashMap<Long, V> byTopic, Topic topic, V value) {
+    private static <V> void remember(SequencedMap<Long, V> byTopic, Topic topic, V value) {
         byTopic.putLast(digest(topic.utf8()), value);
         if (byTopic.size() > TOPICS_MAX) {
             byTopic.pollFirstEntry();

@@ -9,14 +9,14 @@ import io.carillon.config.listener.ListenerConfig;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Says who gets in by which listener. */
+/** Describes who may connect through each listener. */
 final class AccessSummary {
     private AccessSummary() {}
 
     /**
      * One line for the log.
      *
-     * @param checks beside that of certificates
+     * @param checks the checks other than certificates
      */
     static String of(
             ListenerConfig listener,

@@ -133,16 +133,16 @@ record AdminApi(
         Supplier<@Nullable Listeners> listeners) {
 
     /**
-     * Where it is served.
+     * The bound addresses.
      *
-     * @param console the URL of the console and the JSON API, if they are
+     * @param console the URL of the console and the JSON API, if enabled
      */
     record Addresses(InetSocketAddress grpc, Optional<String> console) {}
 
     /**
-     * Serves it, also while the node is not ready: it can tell why.
+     * Starts the API before the node is ready, so that it can report why.
      *
-     * @throws StartException if an address can't be bound, or what it needs is not there
+     * @throws StartException if an address cannot be bound, or something that it needs is missing
      */
     Addresses start(ShutdownStack parts) throws StartException {
         CarillonConfig config = config();

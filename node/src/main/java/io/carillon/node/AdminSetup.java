@@ -30,9 +30,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** The configuration in the terms of the admin API. */
+/** Translates the configuration for the admin API. */
 final class AdminSetup {
-    /** Beside a payload in Base64: the other fields of a request. */
+    /** Room for a request's fields other than its Base64 payload. */
     private static final int FIELDS_BYTES = 128 << 10;
 
     private AdminSetup() {}
@@ -111,7 +111,7 @@ final class AdminSetup {
                                 Map.Entry::getKey, each -> Role.of(each.getValue()).orElseThrow()));
     }
 
-    /** Their passwords are checked as those of clients are, and guessing is held off alike. */
+    /** Admin passwords are checked and rate-limited like those of clients. */
     private static AdminUsers users(AdminConfig admin, CredentialCheck check) {
         return new AdminUsers(
                 roles(admin.users()),

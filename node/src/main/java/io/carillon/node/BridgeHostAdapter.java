@@ -31,7 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The broker, as its bridges use it. */
+/** Adapts the broker to what bridges need. */
 @AnyThread
 record BridgeHostAdapter(
         Supplier<ChannelHandler> connections,
@@ -108,7 +108,7 @@ record BridgeHostAdapter(
     public void retain(Topic topic, String payload) {
         Message message = Message.of(topic, payload.getBytes(StandardCharsets.UTF_8));
         Publication publication = new Publication(message, QoS.AT_LEAST_ONCE, true, null);
-        // What can't be stored now is told again with the next change.
+        // A state that cannot be stored now is published again with the next change.
         var _ = router.publish(publication, trie.match(topic), _ -> {});
     }
 

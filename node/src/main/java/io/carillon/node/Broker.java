@@ -74,10 +74,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A running node. It is wired here by hand: parts start in the order of reading and close in the
- * opposite one.
- */
+/** A running node, wired by hand. Its parts start in source order, and close in reverse. */
 @AnyThread
 public final class Broker implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
@@ -113,18 +110,18 @@ public final class Broker implements AutoCloseable {
     }
 
     /**
-     * Starts a node; on return its listeners accept. Blocks on disk and sockets.
+     * Starts a node, and returns once its listeners accept. Blocks on disk and sockets.
      *
      * @throws StartException if it cannot start, with the cause and the next step
-     * @throws io.carillon.storage.StorageException if its data cannot be used, likewise
+     * @throws io.carillon.storage.StorageException if its data is unusable
      */
     public static Broker start(EffectiveConfig config) throws StartException {
         return new Broker(config, () -> Core.storeOnDisk(config.config(), false), () -> 0);
     }
 
     /**
-     * Starts a standalone node that writes no file and leaves the memory of its process alone. What
-     * it stores ends with it.
+     * Starts a standalone node that writes no files and does not tune the JVM's memory. Its data is
+     * lost when it closes.
      *
      * @throws StartException if it cannot start, with the cause and the next step
      */
@@ -148,11 +145,11 @@ public final class Broker implements AutoCloseable {
         core.readiness().watchCluster(deployment::problems);
         IoLoops ioLoops = core.ioLoops();
 
-        // Connections, as listeners will make them.
+        // The connections that listeners will create.
         ClientService clients = new ClientService(core);
         ConnectionFactory connections = clients.connections();
 
-        // What the node tells about itself.
+        // Monitoring.
         Bridges bridges = clients.bridges(new TcpNetwork(ioLoops.clientChannel()));
         Sinks sinks = SinkHostAdapter.sinks(config, core);
         SnCounts sensorCounts = new SnCounts();
@@ -210,7 +207,9 @@ public final class Broker implements AutoCloseable {
                         "telemetry",
                         Telemetry.start(config, metrics, loops::standing, core.readiness()));
         httpAddress = telemetry.address();
-        if (telemetry.page().isPresent()) { // else Micrometer is not needed, and may be missing
+        if (telemetry
+                .page()
+                .isPresent()) { // otherwise Micrometer is not needed, and may be missing
             telemetry
                     .show(
                             Counters.tables(
@@ -280,7 +279,7 @@ public final class Broker implements AutoCloseable {
         }
 
         Supplier<CompletableFuture<Void>> sinksReady = SinkHostAdapter.start(sinks, core, parts);
-        if (!config.get(ClusterKeys.ENABLED)) { // alone it serves as soon as it listens
+        if (!config.get(ClusterKeys.ENABLED)) { // a standalone node serves as soon as it listens
             sinksReady.get().join();
         }
 
@@ -377,7 +376,7 @@ public final class Broker implements AutoCloseable {
         parts.reload();
     }
 
-    /** Where a listener accepts; with the port that the system chose if none was given. */
+    /** A listener's bound address, including a port that the system chose. */
     public InetSocketAddress address(String listenerName) {
         return listeners.bound().stream()
                 .filter(bound -> bound.name().equals(listenerName))
@@ -386,24 +385,24 @@ public final class Broker implements AutoCloseable {
                 .orElseThrow(() -> new IllegalArgumentException("no listener " + listenerName));
     }
 
-    /** Where metrics and health are served, if they are. */
+    /** The address for metrics and health, if enabled. */
     public Optional<InetSocketAddress> httpAddress() {
         return httpAddress;
     }
 
-    /** Where the admin API is served, if it is. */
+    /** The address of the admin API, if enabled. */
     public Optional<InetSocketAddress> adminAddress() {
         return adminAddresses.map(AdminApi.Addresses::grpc);
     }
 
-    /** The URL of the console and the JSON API, if they are served. */
+    /** The URL of the console and the JSON API, if enabled. */
     public Optional<String> consoleUrl() {
         return adminAddresses.flatMap(AdminApi.Addresses::console);
     }
 
     /**
-     * Completes once clients are served: at once, or when the cluster is there; or fails with the
-     * reason why they won't be.
+     * Completes once clients are served, which in a cluster takes a quorum. Fails if they never
+     * will be.
      */
     public CompletableFuture<Void> serving() {
         return serving;
@@ -414,15 +413,12 @@ public final class Broker implements AutoCloseable {
         return restart;
     }
 
-    /** Completes with a reason if the node has to stop, since the cluster does without it. */
+    /** Completes with a reason if the node must stop because the cluster has excluded it. */
     public CompletableFuture<String> stopReason() {
         return over;
     }
 
-    /**
-     * What is open where, what an acknowledgement promises, and where the data is; for the ready
-     * line.
-     */
+    /** The addresses, durability and data directory, for the ready line. */
     public String summary() {
         return Stream.of(
                                 listeners.bound().stream().map(BoundListener::toString),
@@ -440,8 +436,8 @@ public final class Broker implements AutoCloseable {
     }
 
     /**
-     * Stops accepting, sends the clients away, makes durable what is under way and closes the
-     * store. Blocks; a second call finds nothing to do.
+     * Stops accepting, disconnects clients, persists pending writes and closes the store. Blocks;
+     * idempotent.
      */
     @Override
     public synchronized void close() {

@@ -376,11 +376,11 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
     }
 
     /**
-     * Reads the files that are configured, has an eye on them, and says in the log who may connect.
+     * Loads and watches the configured files, and logs who may connect.
      *
-     * @param timer not blocked by it
-     * @param bans looked at before anything else
-     * @throws StartException if one of the files can't be used
+     * @param timer is never blocked
+     * @param bans checked first
+     * @throws StartException if a file is unusable
      */
     static ClientAccess open(
             CarillonConfig config,
@@ -402,13 +402,13 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
         }
     }
 
-    /** For connections to ask. */
     Access access() {
         return access;
     }
 
     /**
-     * Whether those who published something may do so now; rules for clients are not for bridges.
+     * Whether the publishers of stored messages are still authorized. Client rules do not apply to
+     * bridges.
      */
     PublishRights rights() {
         return new AuthorRights(
@@ -467,7 +467,7 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
         return passwords;
     }
 
-    /** What became of log-ins with a password. */
+    /** The outcomes of password logins. */
     LoginCounts logins() {
         return logins;
     }

@@ -44,7 +44,7 @@ import java.util.stream.Collectors;
 
 /** Serves clients on a {@link Core}: their connections, and the order in which a node stops. */
 public final class ClientService implements ConnectionHandlers {
-    /** No listener of the configuration can have that name. */
+    /** No configured listener can have this name. */
     private static final ListenerInfo BRIDGES =
             new ListenerInfo(
                     "$bridge",
@@ -222,7 +222,7 @@ public final class ClientService implements ConnectionHandlers {
                 connections::messagesMissed);
     }
 
-    /** Ends the connections of whoever is banned. */
+    /** Disconnects the clients that a ban applies to. */
     private static void expel(Ban ban, ConnectionAdmin clients) {
         if (ban.liftedMillis() != 0) {
             return;

@@ -12,9 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends all clients away when the node stops: a part of them every tenth of a second, so that they
- * do not all come to another node at once, and fast enough to be through in half of the time for
- * stopping.
+ * Disconnects all clients when the node stops. It does so in batches every 100 ms, so that they do
+ * not all reconnect at once, and finishes within half of the shutdown timeout.
  */
 final class ClientShutdown {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
@@ -31,9 +30,10 @@ final class ClientShutdown {
     private int stepMin = STEP_CONNECTIONS_MIN;
 
     /**
-     * A departure that is yet to begin.
+     * Prepares the shutdown.
      *
-     * @param timeoutMillis half of it is for telling clients; what is left then is cut off
+     * @param timeoutMillis half of it is for notifying clients; the remaining connections are then
+     *     closed
      */
     ClientShutdown(
             ConnectionFactory connections,

@@ -17,8 +17,8 @@ import java.io.PrintStream;
 import java.util.List;
 
 /**
- * Makes a node that runs alone of a stopped node of a cluster, if that has all of the cluster's
- * state and nobody else has a say in it.
+ * Converts a stopped cluster node into a standalone node, if it holds all of the cluster's state
+ * and is its only voter.
  */
 final class ClusterExit {
     private static final String FIRST =
@@ -34,12 +34,12 @@ final class ClusterExit {
     }
 
     /**
-     * Does it, or only says what there is to do. Blocks.
+     * Converts the node, or does a dry run. Blocks.
      *
-     * @return the exit status: 0 if all is done that is to be done
-     * @throws StartException if it can't be, with what to do first
-     * @throws io.carillon.storage.StorageException if the data directory can't be used: the node
-     *     runs, say
+     * @return the exit status: 0 if nothing remains to do
+     * @throws StartException if it is not possible, with what to do first
+     * @throws io.carillon.storage.StorageException if the data directory is unusable, for example
+     *     because the node is running
      */
     int run(boolean yes) throws StartException {
         RequestFiles requests = new RequestFiles(config.dataDir());

@@ -93,7 +93,7 @@ public record Core(
         MessageRouter messages) {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
 
-    /** What may wait for one event loop from other loops until publishers pause. */
+    /** The backlog from other loops to one event loop at which publishers pause. */
     private static final long INBOX_BYTES_MAX = 16L << 20;
 
     private static final long HELD_FOR_PARTITIONS_BYTES_MAX = 64L << 20;
@@ -111,7 +111,7 @@ public record Core(
             LongAdder refusals)
             throws StartException, ListenException {
 
-        // What is durable.
+        // Storage.
         Store store = parts.add("store", environment.openStore());
         Optional<DataVolume> volume = environment.volume(store);
         int shardCount = NodeRecord.shards(store, configured.config());
@@ -155,7 +155,7 @@ public record Core(
         }
         parts.add("shards", shardLoops::settle);
 
-        // Who gets what.
+        // Routing.
         IoLoops ioLoops =
                 parts.add(
                         "event loops",
@@ -304,9 +304,9 @@ public record Core(
     }
 
     /**
-     * The same, as connections of clients use it.
+     * The view of the core that client connections use.
      *
-     * @param sys retained messages of the node itself
+     * @param sys the node's own retained messages
      */
     io.carillon.net.connection.Broker forClients(RetainedSource sys) {
         return new io.carillon.net.connection.Broker(
@@ -405,7 +405,7 @@ public record Core(
         return new MemoryStore(spaces);
     }
 
-    /** All that a node has in its store. */
+    /** All spaces in a node's store. */
     public static List<Space> spaces() {
         List<Space> spaces = new ArrayList<>(Spaces.all());
         spaces.add(LocalLog.SPACE);

@@ -57,7 +57,7 @@ final class Counters {
 
     private Counters() {}
 
-    /** The sources of those who count. */
+    /** Registers the counters of the node's components. */
     static BrokerMetrics.Builder of(
             Core core, ConnectionFactory connections, ListenCounts listening) {
         EventLoopDeliveries deliveryLoops = core.deliveryLoops();
@@ -146,7 +146,7 @@ final class Counters {
                 .read(Metric.LOOP_FAILURES, core.shardLoops()::failures);
     }
 
-    /** The numbers of which there are several, and how long things take. */
+    /** The labelled metrics and the duration histograms. */
     static List<Table> tables(
             EventLoopDeliveries deliveryLoops,
             ShardMetrics shards,
@@ -213,7 +213,7 @@ final class Counters {
         }
     }
 
-    /** How the process' memory is divided. */
+    /** The metrics of the memory budget. */
     static void memory(BrokerMetrics.Builder metrics, MemoryBudget memory) {
         metrics.read(Metric.MEMORY_HEAP, memory::heapBytes)
                 .read(Metric.MEMORY_BUFFERS, memory::bufferBytes)

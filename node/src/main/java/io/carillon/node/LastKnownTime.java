@@ -15,10 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the time of day in the file {@code time} of the data directory, so that the next start
- * notices a clock that is behind. Else what it takes would have expired once the clock is right.
+ * Records the current time in the data directory's {@code time} file, so that the next start
+ * detects a clock that is behind. Otherwise new data would expire as soon as the clock is
+ * corrected.
  *
- * <p>It is no row of the store, which ends with a write that finds the disk full.
+ * <p>It is not a row in the store, because a write to a full disk stops the store.
  */
 final class LastKnownTime implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
@@ -35,7 +36,7 @@ final class LastKnownTime implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Tells the clock what an earlier run has left, if anything. Blocks on the disk. */
+    /** Passes the time that an earlier run recorded to the clock. Blocks on the disk. */
     static LastKnownTime read(DataVolume volume, GuardedClock clock, Environment environment) {
         Path file = volume.path().resolve(FILE_NAME);
         try {
@@ -65,7 +66,9 @@ final class LastKnownTime implements AutoCloseable {
         }
     }
 
-    /** Writes from then on. Before a node serves, its time may not be its cluster's yet. */
+    /**
+     * Starts writing once the node serves. Before that, its time may not agree with the cluster's.
+     */
     void keepFrom(CompletableFuture<Void> serving) {
         serving.thenRun(
                 () ->
@@ -73,7 +76,7 @@ final class LastKnownTime implements AutoCloseable {
                                 this::write, 0, INTERVAL_SECONDS, TimeUnit.SECONDS));
     }
 
-    /** In place and always as long, which a full disk allows. */
+    /** Overwrites in place with the same length, which works on a full disk. */
     private void write() {
         Instant now = Instant.ofEpochSecond(clock.steadyMillis() / 1_000);
         try {
@@ -82,7 +85,7 @@ final class LastKnownTime implements AutoCloseable {
             LOG.debug(
                     "{} can't be written: {}",
                     volume.path().resolve(FILE_NAME),
-                    e.toString()); // the store says more
+                    e.toString()); // the store reports disk errors
         }
     }
 

@@ -34,11 +34,11 @@ import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
-/** The configuration in the words of the parts that it is for. */
+/** Translates the configuration into the limits of each component. */
 final class Limits {
     private static final int WAITING_FOR_DISK_MAX = 100_000;
 
-    /** Messages in shards' memory take that part of the heap, for each purpose. */
+    /** The heap fraction for each kind of message that shards keep in memory. */
     private static final int SHARDS_PART = 8;
 
     /** Larger shares would gain little, and overshoot the pool after a failover. */
@@ -48,7 +48,7 @@ final class Limits {
     private static final int PACKET_IDS = 65_535;
     private static final int BRIDGE_FILTERS_MAX = 10_000;
 
-    /** The longest topic that there can be: what the other broker has, bridges pass on. */
+    /** The protocol's maximum, so that bridges forward any topic of the remote broker. */
     private static final int TOPIC_BYTES_MAX = 65_535;
 
     private static final int RENAMED_BYTES = 128 << 10;
@@ -82,12 +82,12 @@ final class Limits {
                 null);
     }
 
-    /** A part of a second is rounded up: 0 would mean no limit. */
+    /** Rounds up to whole seconds, because 0 would mean no limit. */
     static int keepAliveSecondsMax(CarillonConfig config) {
         return Math.toIntExact(Math.ceilDiv(config.get(MqttKeys.KEEP_ALIVE_MAX), 1_000));
     }
 
-    /** The same for bridges, which are held to what concerns the broker's memory only. */
+    /** The limits for bridges: only those that protect the broker's memory. */
     static ClientLimits bridges(CarillonConfig config) {
         ClientLimits clients = clients(config);
         return new ClientLimits(
@@ -99,7 +99,7 @@ final class Limits {
                 false,
                 ConnectProperties.NEVER_EXPIRES,
                 0,
-                // A 3.1.1 broker can't be told how many messages it may send.
+                // MQTT 3.1.1 cannot limit how many messages the remote broker sends.
                 PACKET_IDS,
                 0,
                 0,
@@ -119,7 +119,7 @@ final class Limits {
                 null);
     }
 
-    /** What bridges pass on has got a longer topic and a property more than it came with. */
+    /** A bridged message may have gained a topic prefix and a property. */
     static DecoderLimits bridgedPackets(CarillonConfig config) {
         DecoderLimits packets = packets(config);
         return new DecoderLimits(

@@ -27,9 +27,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Goes on alone with those shards of a stopped node of which the majority of the replicas is gone
- * for good. What only the others had is lost, so it says first what it would do. Also asks the
- * cluster, for when the node runs again, to count the others as gone.
+ * Recovers, on a stopped node, the shards that have permanently lost their quorum. Data that only
+ * the other replicas had is lost, so it first reports what it would do. It also requests that the
+ * cluster remove those nodes when this one starts again.
  */
 final class LoneRecovery {
     private final CarillonConfig config;
@@ -39,10 +39,10 @@ final class LoneRecovery {
     private final PrintStream out;
 
     /**
-     * A recovery that is to be run.
+     * Prepares a recovery.
      *
-     * @param gone names of the nodes that will never come back
-     * @throws StartException if these can't be
+     * @param gone the names of the nodes that will never return
+     * @throws StartException if a name is invalid
      */
     LoneRecovery(CarillonConfig config, List<String> gone, PrintStream out) throws StartException {
         this.config = config;
@@ -97,12 +97,12 @@ final class LoneRecovery {
     }
 
     /**
-     * Does it, or only says what there is to do. Blocks.
+     * Recovers, or does a dry run. Blocks.
      *
-     * @return the exit status: 0 if all is done that is to be done
-     * @throws StartException if it can't be
-     * @throws io.carillon.storage.StorageException if the data directory can't be used: the node
-     *     runs, say
+     * @return the exit status: 0 if nothing remains to do
+     * @throws StartException if it is not possible
+     * @throws io.carillon.storage.StorageException if the data directory is unusable, for example
+     *     because the node is running
      */
     int run(boolean yes) throws StartException {
         RequestFiles requests = new RequestFiles(config.dataDir());
@@ -148,8 +148,8 @@ final class LoneRecovery {
     }
 
     /**
-     * Whoever has the majority of a shard has gone on since the backup, and what this node has
-     * promised them it would not know.
+     * A shard that still has a quorum has advanced since the backup, and the restored node would
+     * have forgotten its votes and acknowledgements.
      */
     private void refuseBackupBesideMajority(Store store) throws StartException {
         if (!Backups.isCopy(config.dataDir())) {
@@ -170,7 +170,7 @@ final class LoneRecovery {
         }
     }
 
-    /** The shards that are to go on here; says of each what is known. */
+    /** Selects the shards to recover, and prints what is known about each. */
     private List<ShardId> look(Store store) {
         List<ShardId> lost = new ArrayList<>();
         int others = 0;

@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The process: reads its arguments, runs a node, and stops it in good order on SIGTERM. */
+/** The process: parses its arguments, runs a node, and stops it gracefully on SIGTERM. */
 public final class Main {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
 
@@ -35,9 +35,9 @@ public final class Main {
 
     private Main() {}
 
-    /** Ends with 0 after SIGTERM or SIGINT, with 1 if the node cannot start or go on. */
+    /** Exits with 0 after SIGTERM or SIGINT, and with 1 if the node cannot start or continue. */
     public static void main(String[] arguments) {
-        // Java remembers for ten seconds that a host is unknown, and name services start late.
+        // The JDK caches failed lookups for ten seconds, and DNS records may appear late.
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
         // Restarted pods have new addresses, and Java's 30 seconds would add to those of the DNS
         // server.
@@ -114,13 +114,13 @@ public final class Main {
 
     private static void run(EffectiveConfig effective, ReloadSignal hangup) {
         CarillonConfig config = effective.config();
-        // Netty reads it when it is first used. An option for Java wins.
+        // Netty reads it on first use. An explicit JVM option wins.
         if (System.getProperty(BUFFERS_MAX) == null) {
             System.setProperty(BUFFERS_MAX, Long.toString(config.memory().bufferBytes()));
         }
         Logging logging = Logging.start(config.log());
         ProcessLines process = logging.process();
-        // Java would write it to standard error, in text.
+        // The JVM would write it to standard error, as plain text.
         Thread.setDefaultUncaughtExceptionHandler(
                 (thread, e) -> process.fail("Exception in thread \"" + thread.getName() + "\"", e));
         LOG.info(
@@ -146,7 +146,7 @@ public final class Main {
                         });
         AtomicInteger status = new AtomicInteger();
         ReadyLine ready = new ReadyLine(process::say);
-        // Before the start, so that a signal during it waits for its end and finds all in order.
+        // Registered before the start, so that a signal during startup waits for it to finish.
         Thread stop =
                 new Thread(
                         () -> {
@@ -172,28 +172,29 @@ public final class Main {
                 fail(status);
             }
         } catch (StartException | StorageException e) {
-            if (node.current().isEmpty()) { // else it runs, and the log is closed after it
+            if (node.current().isEmpty()) { // otherwise the shutdown hook closes the log
                 logging.close();
             }
             process.fail("carillon cannot start: " + e.getMessage());
             fail(status);
-        } catch (RuntimeException | Error e) { // a bug: no thread that runs may keep the process
+        } catch (RuntimeException
+                | Error e) { // a bug; running threads must not keep the process alive
 
             process.fail("carillon cannot start, which is a bug; please report it:", e);
             fail(status);
         }
     }
 
-    /** Ends with 1, also if the node runs already and is stopped first. */
+    /** Exits with 1, after stopping the node if it is running. */
     private static void fail(AtomicInteger status) {
         status.set(1);
         System.exit(1);
     }
 
     /**
-     * Runs as the process ends; without the halt its status would be that of the signal.
+     * The shutdown hook. It halts, because the exit status would otherwise be that of the signal.
      *
-     * @param status the one to end with
+     * @param status the exit status
      */
     private static void stop(
             NodeSupervisor node, CarillonConfig config, Logging logging, int status) {
@@ -203,7 +204,7 @@ public final class Main {
         var _ = limitShutdown(config, logging.process());
         Optional<Broker> broker = node.stop();
         if (broker.isEmpty() && status != 0) {
-            return; // it did not start, and ends with the status that says so
+            return; // it never started, and exits with that status
         }
         LOG.info("carillon is stopping");
         broker.ifPresent(Broker::close);

@@ -41,9 +41,9 @@ final class NodeRecord {
     }
 
     /**
-     * Writes the number of shards into a new store, or checks it against that of an older one.
+     * Writes the shard count into a new store, or checks it against an existing one.
      *
-     * @throws StartException if they differ: client ids would be looked for in the wrong shard
+     * @throws StartException if they differ, since client IDs would map to the wrong shards
      */
     static void check(Store store, int shards) throws StartException {
         byte @Nullable [] made = store.get(SPACE, SHARDS);

@@ -2,7 +2,7 @@ package io.carillon.node;
 
 import java.util.function.Consumer;
 
-/** Says that the node is ready, unless it stops already: whoever starts it waits for that line. */
+/** Prints the ready line, which launchers wait for, unless the node is already stopping. */
 final class ReadyLine {
     private final Consumer<String> out;
     private boolean withdrawn;
@@ -17,7 +17,7 @@ final class ReadyLine {
         }
     }
 
-    /** On return the line stands there, or never will. */
+    /** After this returns, the line has been printed or never will be. */
     synchronized void withdraw() {
         withdrawn = true;
     }

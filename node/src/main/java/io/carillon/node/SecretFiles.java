@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 final class SecretFiles {
     private SecretFiles() {}
 
-    /** Those of them that everybody on this host can read. Blocks on the disk. */
+    /** The secret files that are world-readable. Blocks on the disk. */
     static List<Path> open(CarillonConfig config) {
         return of(config).filter(SecretFiles::isOpen).distinct().toList();
     }
@@ -102,7 +102,7 @@ final class SecretFiles {
         try {
             return Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
         } catch (IOException e) {
-            return false; // whoever needs it says that it can't be read
+            return false; // the component that needs the file reports the error
         }
     }
 }

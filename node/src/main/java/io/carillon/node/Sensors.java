@@ -21,11 +21,11 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The listeners for MQTT-SN, as configured. */
+/** Sets up the configured MQTT-SN listeners. */
 final class Sensors {
     private Sensors() {}
 
-    /** Makes the gateway of each of them. */
+    /** Creates a gateway for each listener. */
     static DatagramHandlers gateways(
             CarillonConfig config,
             EventLoopDeliveries deliveryLoops,
@@ -43,7 +43,7 @@ final class Sensors {
                         clock);
     }
 
-    /** Who their clients are, as far as that is configured. */
+    /** The configured users of their clients. */
     static AssignedUsers users(CarillonConfig config) {
         Map<String, Map<String, String>> users = new HashMap<>();
         for (ListenerConfig listener : config.listeners().values()) {
@@ -58,7 +58,7 @@ final class Sensors {
         return new AssignedUsers(users);
     }
 
-    /** The client that publishes what comes with QoS -1: one for each listener of the cluster. */
+    /** The client ID that publishes QoS -1 messages; unique per node and listener. */
     private static String publisherId(CarillonConfig config, String listener) {
         return "mqttsn-" + config.get(NodeKeys.NAME) + "-" + listener;
     }

@@ -4,13 +4,13 @@ import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells systemd that the node serves, where a unit of {@code Type=notify} waits for that. */
+/** Notifies systemd that the node is ready, for units of {@code Type=notify}. */
 final class ServiceManager {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
 
     private ServiceManager() {}
 
-    /** By systemd's own program: Java has no datagram sockets of the Unix domain. */
+    /** Uses systemd's own program, because Java has no Unix datagram sockets. */
     static void notifyReady() {
         if (System.getenv("NOTIFY_SOCKET") == null) {
             return;

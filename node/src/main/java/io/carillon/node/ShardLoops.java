@@ -32,17 +32,17 @@ final class ShardLoops implements AutoCloseable {
         return List.copyOf(loops);
     }
 
-    /** Tasks that wait, of all loops. Any thread. */
+    /** The pending tasks of all loops. Any thread. */
     int pending() {
         return loops.stream().mapToInt(OwnedLoop::pending).sum();
     }
 
-    /** Tasks that threw, of all loops. Any thread. */
+    /** The failed tasks of all loops. Any thread. */
     long failures() {
         return loops.stream().mapToLong(OwnedLoop::failures).sum();
     }
 
-    /** Returns once each loop has run what it was given before, or after ten seconds. */
+    /** Waits until each loop has run its earlier tasks, for at most ten seconds. */
     void settle() throws InterruptedException {
         List<CompletableFuture<Void>> marks = new ArrayList<>();
         for (OwnedLoop loop : loops) {

@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The first step of a stop: the node says that it is not ready and serves on until load balancers
- * have noticed. Else the clients that they go on sending would find nobody, and connect once more.
+ * The first step of a shutdown: the node reports that it is not ready, and keeps serving until load
+ * balancers have noticed. Otherwise new clients would be sent to a closed port.
  */
 final class ShutdownDelay {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The started parts, to be closed last first: closed in the opposite order of its start. A part
- * that fails to close is logged and does not keep the others open. One thread at a time.
+ * The started parts, which are closed in reverse order. A part that fails to close is logged, and
+ * the others still close. One thread at a time.
  */
 public final class ShutdownStack implements Reloadable, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");

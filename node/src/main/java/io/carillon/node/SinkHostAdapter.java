@@ -19,9 +19,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * The broker, as its sinks use it.
+ * Adapts the broker to what sinks need.
  *
- * @param othersAnswer false without the admin API, by which nodes ask each other
+ * @param othersAnswer false without the admin API, through which nodes query each other
  */
 @AnyThread
 record SinkHostAdapter(

@@ -44,7 +44,7 @@ import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A node without others: it leads all shards, and its disk is all there is. */
+/** A standalone node: it leads all shards, and its disk has the only replica. */
 final class Standalone implements Deployment {
     private static final long METADATA_MILLIS_MAX = 60_000;
 
@@ -69,9 +69,10 @@ final class Standalone implements Deployment {
     }
 
     /**
-     * What a node of a cluster acknowledged alone, the others would never get.
+     * Rejects a cluster node's data, since the other nodes would never get what it acknowledged
+     * alone.
      *
-     * @throws StartException if the data is that of one
+     * @throws StartException if the data belongs to a cluster
      */
     static void requireOwnData(Store store, Path dataDir) throws StartException {
         BootstrapStatus held = new StoredBootstrapRecord(store, ClusterCore.SPACE).held();
@@ -98,7 +99,7 @@ final class Standalone implements Deployment {
 
     @Override
     public void share(Bans bans) {
-        // There is nobody else.
+        // There are no other nodes.
     }
 
     @Override

@@ -12,7 +12,10 @@ import io.carillon.api.v1.Shard;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.ShardSize;
 
-/** A node without others: it leads all shards, and there is nobody to hand them to. */
+/**
+ * The cluster administration of a standalone node, which leads all shards and cannot hand them
+ * over.
+ */
 record StandaloneControl(String self, Shards led) implements ClusterAdmin {
 
     @Override

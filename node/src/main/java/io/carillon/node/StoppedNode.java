@@ -11,10 +11,11 @@ final class StoppedNode {
     private StoppedNode() {}
 
     /**
-     * Opens its store. Blocks.
+     * Opens the store. Blocks.
      *
      * @throws StartException if there is none
-     * @throws io.carillon.storage.StorageException if it can't be used: the node runs, say
+     * @throws io.carillon.storage.StorageException if it is unusable, for example because the node
+     *     is running
      */
     static Store store(CarillonConfig config) throws StartException {
         if (!new RequestFiles(config.dataDir()).isUsed()) {

@@ -6,16 +6,16 @@ import io.carillon.storage.Store;
 import java.nio.file.Path;
 
 /**
- * The place of a node's data, and its content at the start: a node that was started in the wrong
- * folder is an empty one, and otherwise looks the same.
+ * A node's data directory and its content at startup. This reveals a node that was started in the
+ * wrong directory, which otherwise looks normal.
  *
- * @param content for people
+ * @param content a human-readable summary
  */
 record StoredBefore(Path dataDir, boolean isNew, String content) {
     /**
-     * To be called before clients can connect.
+     * Call before clients can connect.
      *
-     * @param alone whether this node leads all shards: else it has not counted what is in them
+     * @param alone whether this node leads all shards; otherwise their content is not counted
      */
     static StoredBefore of(DataVolume volume, Store store, boolean alone, ShardMetrics shards) {
         String content;

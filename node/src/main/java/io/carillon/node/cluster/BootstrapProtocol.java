@@ -12,7 +12,7 @@ import io.carillon.cluster.ownership.founding.BootstrapStore;
 import io.carillon.cluster.protocol.OtherMembers;
 import io.carillon.loop.Loop;
 
-/** Connects the founding of a cluster, or the restart of a founded one, to the links. */
+/** Connects the bootstrap of a cluster, or its restart, to the links. */
 final class BootstrapProtocol {
     private BootstrapProtocol() {}
 

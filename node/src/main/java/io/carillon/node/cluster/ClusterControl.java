@@ -28,7 +28,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Steers a node of a cluster: asks and tells the cluster loop, and waits for it. */
+/** Administers a cluster node, by running requests on the cluster loop and waiting for them. */
 final class ClusterControl implements ClusterAdmin {
     private static final long WAIT_SECONDS_MAX = 10;
 
@@ -41,10 +41,10 @@ final class ClusterControl implements ClusterAdmin {
     private final IntFunction<CompletableFuture<ShardSize>> sizes;
 
     /**
-     * One that may be asked from now on.
+     * Creates the control.
      *
      * @param cluster the name of the cluster
-     * @param sizes how much there is in a shard that is led here
+     * @param sizes the size of a shard that this node leads
      */
     ClusterControl(
             String cluster,
@@ -88,7 +88,7 @@ final class ClusterControl implements ClusterAdmin {
         onLoop(() -> describeIntentions(description));
     }
 
-    /** What is to become of the node and the cluster. On the cluster loop. */
+    /** Describes the requested state of the node and the cluster. On the cluster loop. */
     private void describeIntentions(NodeDescription.Builder description) {
         Scaling scaling = core.scaling();
         description.setReplicas(scaling == null ? 0 : scaling.wantedReplicas());
@@ -98,7 +98,7 @@ final class ClusterControl implements ClusterAdmin {
         }
     }
 
-    /** What people have made of the node; null if nothing. */
+    /** The state that an operator requested; null if none. */
     private Node.@Nullable State state(@Nullable Scaling scaling) {
         if (scaling != null && scaling.isRetiring()) {
             return Node.State.RETIRING;
@@ -186,7 +186,7 @@ final class ClusterControl implements ClusterAdmin {
         void run() throws IOException;
     }
 
-    /** Writes what is asked for where people do, and has it read at once. */
+    /** Persists a request in the operator's request files, and applies it immediately. */
     private void write(Writing request) throws Refused {
         try {
             request.run();

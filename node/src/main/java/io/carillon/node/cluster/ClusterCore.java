@@ -65,7 +65,7 @@ import org.jspecify.annotations.Nullable;
  * clients' messages and sessions go through, and {@link #join} starts the {@link ClusterProtocols}.
  */
 public final class ClusterCore {
-    /** The space of the store that is the cluster's own; the log has another. */
+    /** The cluster's own space in the store. The Raft log has another. */
     public static final Space SPACE = new Space("cluster");
 
     private final CoreSettings settings;
@@ -91,20 +91,20 @@ public final class ClusterCore {
 
     private OperatorRequests requests = OperatorRequests.NONE;
 
-    // From serve on.
+    // Set by serve.
     private @Nullable Traffic traffic;
 
     private volatile @Nullable PublishGate publishGate;
 
     private @Nullable RetainedSource retained;
 
-    // From join on.
+    // Set by join.
     private volatile @Nullable ClusterProtocols protocols;
 
     /**
-     * Any thread; nothing else has been told to the links or the log.
+     * Call on any thread, before the links or the log are used.
      *
-     * @param eventLoops how many delivery loops these have
+     * @param eventLoops the number of event loops
      */
     public ClusterCore(CoreSettings settings, CoreHost host, int eventLoops) {
         this.settings = settings;
@@ -137,7 +137,7 @@ public final class ClusterCore {
         return routes;
     }
 
-    /** Retained messages, wherever their shards are led. */
+    /** The retained messages of all shards, wherever they are led. */
     public synchronized RetainedSource retained(Supplier<Shards> all) {
         if (retained == null) {
             retained = newRetainedSource(all); // once, as it keeps this node's promises
@@ -163,7 +163,9 @@ public final class ClusterCore {
                 new RetainedProtocol(host, leaderships.leaderTable(), all, reader));
     }
 
-    /** The delivery loops, each of which lets an exactly-once message through once. Any thread. */
+    /**
+     * Wraps the delivery loops so that each passes an exactly-once message only once. Any thread.
+     */
     public List<DeliveryLoop> deduplicating(List<? extends DeliveryLoop> eventLoops) {
         return eventLoops.stream()
                 .<DeliveryLoop>map(each -> new DeduplicatingLoop(each, sharedDeduplication))
@@ -171,9 +173,9 @@ public final class ClusterCore {
     }
 
     /**
-     * Makes the ways of publications and sessions.
+     * Creates the paths for publications and sessions between nodes.
      *
-     * @param publisher the router; asked for later
+     * @param publisher the router; resolved later
      * @param eventLoops the first delivery loops of the trie
      */
     public ShardDelivery serve(
@@ -206,12 +208,12 @@ public final class ClusterCore {
         loop.execute(new TicketProtocol(host, random, listener)::start);
     }
 
-    /** The numbers of this node as one of several; any thread. */
+    /** This node's cluster metrics. Any thread. */
     public ClusterMetrics figures() {
         return figures;
     }
 
-    /** The other nodes, as the admin API asks them. */
+    /** The other nodes, for queries of the admin API. */
     public OtherNodes admin() {
         return admin;
     }
@@ -220,7 +222,7 @@ public final class ClusterCore {
         return settings.self();
     }
 
-    /** Who leads which shard, as far as this node has heard. */
+    /** The known leader of each shard. */
     Leaders leaders() {
         return leaderships.leaders();
     }
@@ -231,13 +233,13 @@ public final class ClusterCore {
         return met == null ? ShardLoads.NONE : met.loads();
     }
 
-    /** What becomes of nodes; null before {@link #join}. Any thread. */
+    /** Null before {@link #join}. Any thread. */
     @Nullable Scaling scaling() {
         ClusterProtocols met = protocols;
         return met == null ? null : met.scaling();
     }
 
-    /** Who is there; null before {@link #join}. Any thread. */
+    /** Null before {@link #join}. Any thread. */
     @Nullable Members members() {
         ClusterProtocols met = protocols;
         return met == null ? null : met.members();
@@ -279,39 +281,43 @@ public final class ClusterCore {
         return scales == null ? Set.of() : scales.counted();
     }
 
-    /** What shards publish goes through it, to the router. Once; before the meeting. */
+    /**
+     * Creates the gate through which shards publish to the router. Call once, before {@link #join}.
+     */
     public ShardRouter shardRouter(Router router) {
         PublishGate held = new PublishGate(loop, router, settings.waitingBytesMax());
         publishGate = held;
         return held;
     }
 
-    /** What connections publish goes through it. From {@link #shardRouter} on. */
+    /** The gate through which connections publish. Available after {@link #shardRouter}. */
     public MessageRouter messages() {
         return publishGate();
     }
 
-    /** The sessions of the cluster, while this node may serve. From {@link #serve} on. */
+    /**
+     * The cluster's sessions, gated by whether this node may serve. Available after {@link #serve}.
+     */
     public SessionOwner sessions() {
         return traffic().serving();
     }
 
-    /** What this node has to say of its shards, in a map of the whole cluster. */
+    /** This node's part of the cluster-wide ownership map. */
     public OwnPart ownPart() {
         return leaderships.said();
     }
 
-    /** Hears what others say of theirs in that map. */
+    /** Follows the other nodes' parts of that map. */
     public Follower follower() {
         return leaderships.said();
     }
 
-    /** Whom to ask what the operator wants; before {@link #join}. */
+    /** Sets the source of operator requests. Call before {@link #join}. */
     public void requests(OperatorRequests operatorRequests) {
         requests = operatorRequests;
     }
 
-    /** Meets the other nodes, and serves once a majority is there. */
+    /** Joins the other nodes, and starts serving once there is a quorum. */
     public void join(ClusterServices services) {
         loop.assertInside();
         ClusterProtocols.Parts parts =
@@ -334,17 +340,17 @@ public final class ClusterCore {
         joined.completeExceptionally(new IllegalStateException(reason));
     }
 
-    /** Completes once this node serves for the first time, or fails with the reason why not. */
+    /** Completes when this node first serves, or fails with the reason why it cannot. */
     public CompletableFuture<Void> joined() {
         return joined;
     }
 
-    /** Completes if this node can't be of the cluster any more, with the reason. */
+    /** Completes with a reason if this node can no longer be a member. */
     public CompletableFuture<String> expelled() {
         return expelled;
     }
 
-    /** The pages of what this node wants have to be written again. */
+    /** Republishes this node's route pages. */
     public void rewritePages() {
         ClusterProtocols met = protocols;
         if (met != null) {
@@ -353,8 +359,8 @@ public final class ClusterCore {
     }
 
     /**
-     * Hands what this node leads to others, and tells them to give it nothing more. Fails if it has
-     * not met them.
+     * Hands over this node's leaderships, and tells the others not to assign new ones. Fails before
+     * the node has joined.
      */
     public CompletableFuture<DrainReport> drain() {
         loop.assertInside();
@@ -378,7 +384,7 @@ public final class ClusterCore {
         met.drain().clients(clientsPerSecond);
     }
 
-    /** Undoes {@link #drainClients}: the node gets its share again. */
+    /** Undoes {@link #drainClients}, so the node gets its share of the work again. */
     public void resume() {
         loop.assertInside();
         ClusterProtocols met = protocols;
@@ -395,8 +401,8 @@ public final class ClusterCore {
     }
 
     /**
-     * Others need not wait for this node any more: nothing is published here from now on. Completes
-     * once they know.
+     * Tells the others that this node publishes nothing more, so they need not wait for it.
+     * Completes once they know.
      */
     public CompletableFuture<Void> leave() {
         loop.assertInside();

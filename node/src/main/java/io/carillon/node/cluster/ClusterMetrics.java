@@ -75,7 +75,7 @@ public final class ClusterMetrics {
         monitor = look;
     }
 
-    /** Adds the numbers of which there is one. */
+    /** Registers the unlabelled metrics. */
     public void count(BrokerMetrics.Builder metrics) {
         metrics.read(Metric.CLUSTER_NODES, ofMembers(each -> each.present().size()))
                 .read(Metric.CLUSTER_NODES_EXPECTED, ofMembers(Members::size))
@@ -107,12 +107,12 @@ public final class ClusterMetrics {
                 .read(Metric.ROUTE_TIMEOUTS, ofRoutes(InterestStats::barrierTimeouts));
     }
 
-    /** The numbers of which there is one for each peer, or for each shard. */
+    /** The metrics per peer and per shard. */
     List<Table> tables(Supplier<List<Ownership>> shards, Supplier<Map<String, Boolean>> nodes) {
         return tables(() -> linksByPeer(shards.get()), this::replicasByShard, nodes);
     }
 
-    /** The same of any source. */
+    /** The same tables for any source. */
     public static List<Table> tables(
             Supplier<Map<String, LinkStats>> peers,
             Supplier<Map<String, ReplicaStats>> shards,

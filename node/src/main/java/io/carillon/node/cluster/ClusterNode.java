@@ -152,7 +152,7 @@ public final class ClusterNode implements Deployment {
             throws StartException {
         adoptBackup(config, store, volume, time.millis());
         NodeId self = new NodeId(config.get(NodeKeys.NAME));
-        RandomGenerator random = environment.random(); // a disk's number is drawn by it
+        RandomGenerator random = environment.random(); // the source of a new disk's ID
         LateBindings ends = new LateBindings(self, ClusterSetup.lanes(config, environment.cores()));
         RaftLog<ShardRecord> log =
                 environment
@@ -208,7 +208,7 @@ public final class ClusterNode implements Deployment {
         }
     }
 
-    /** What a node has promised to others since its backup, it would not know. */
+    /** A node restored from a backup has forgotten its later votes and acknowledgements. */
     private static void adoptBackup(
             CarillonConfig config, Store store, DataVolume volume, long nowMillis)
             throws StartException {
@@ -376,7 +376,7 @@ public final class ClusterNode implements Deployment {
         return ClusterSetup.failureTimeout(setup.config()).scale(REATTACH_MILLIS);
     }
 
-    /** The cluster opens those that this node has replicas of, once it is founded. */
+    /** The cluster opens this node's replicas once it is bootstrapped. */
     @Override
     public void open(Shards shards) {}
 
@@ -554,7 +554,7 @@ public final class ClusterNode implements Deployment {
         if (leaving != null) {
             leaving.leave();
         }
-        log.close(); // its shards tell the routes that they are not led here any more
+        log.close(); // its shards report the lost leaderships to the routes
         links.close();
     }
 
@@ -567,7 +567,7 @@ public final class ClusterNode implements Deployment {
                                 .thenCompose(Function.identity()));
     }
 
-    /** Does it on the cluster loop, and waits for it. */
+    /** Runs a task on the cluster loop, and waits for it. */
     private <T> T onLoop(Supplier<T> task) throws StartException {
         try {
             return environment.await(

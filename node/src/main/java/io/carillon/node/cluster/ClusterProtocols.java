@@ -56,12 +56,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * What runs between this node and the others once it is a member: routes, leaders, lease,
- * bootstrap, scaling. The constructor registers each with the dispatcher of peers' messages; {@link
- * #start} lets these in. On the cluster loop.
+ * The protocols between this node and the other members: routes, leaders, lease, bootstrap and
+ * scaling. The constructor registers each with the dispatcher of peer messages, and {@link #start}
+ * begins dispatching. On the cluster loop.
  */
 final class ClusterProtocols {
-    /** What a {@link ClusterCore} has before it meets the others. */
+    /** The parts that a {@link ClusterCore} creates before it joins. */
     record Parts(
             Routes routes,
             Leaderships leaderships,
@@ -282,9 +282,9 @@ final class ClusterProtocols {
     }
 
     /**
-     * Lets the others' messages in, and founds the cluster or learns of its founding.
+     * Starts dispatching peer messages, and bootstraps or joins the cluster.
      *
-     * @param onExpelled told why, if this node can't be of the cluster any more
+     * @param onExpelled gets the reason if this node can no longer be a member
      */
     void start(Consumer<String> onExpelled) {
         DiskProtocol.start(loop, sender, dispatcher, leaderships.leaders(), traffic.shards());
@@ -360,7 +360,7 @@ final class ClusterProtocols {
         host.ends().replicas().onAssigned(opener::assigned);
     }
 
-    /** What is wanted there counts until the node acts on nothing any more. */
+    /** The node's routes stay until it can no longer act. */
     private Runnable gone(NodeId node) {
         leaderships.leaders().lost(node);
         Runnable then = traffic.gone(node, parts.incarnations()::has);
@@ -394,7 +394,7 @@ final class ClusterProtocols {
         return drain;
     }
 
-    /** Those that are no members any more, and may still act. */
+    /** Former members that may still be acting. */
     Set<NodeId> departed() {
         return departed.open();
     }

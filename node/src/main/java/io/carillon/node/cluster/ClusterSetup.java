@@ -32,15 +32,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The configuration of a node of a cluster in the words of the parts that make it one.
+ * Translates the configuration for the components of a cluster node.
  *
- * @param incarnation which start of the node it is
+ * @param incarnation identifies this start of the node
  */
 record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
-    /** What a message between nodes has beside a client's packet, in an earlier release. */
+    /** The overhead around a client's packet in a peer message, as an earlier release counts it. */
     private static final int MESSAGE_BYTES_AROUND_PACKET = 1 << 20;
 
-    /** The largest packet of the protocol, 256 MiB, and what may stand around it. */
+    /** MQTT's largest packet, 256 MiB, plus overhead. */
     private static final int BODY_BYTES_MAX = (256 + 16) << 20;
 
     /** More replicas on a node share the memory and disk space of so many Raft logs. */
@@ -66,15 +66,15 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
         return new NodeId(config.get(NodeKeys.NAME));
     }
 
-    /** Who this node is to its peers. */
+    /** This node's identity on its links. */
     LinkIdentity identity() {
         return new LinkIdentity(
                 self(), config.get(ClusterKeys.NAME), config.get(ClusterKeys.SHARDS), incarnation);
     }
 
     /**
-     * Bounds of the links. The largest packet of the protocol fits into a message, whatever clients
-     * of this node may send: those of another may send more.
+     * The limits of the links. A message can hold MQTT's largest packet, because another node may
+     * allow larger packets than this one.
      */
     LinkSettings links() {
         LinkSettings usual = LinkSettings.DEFAULTS;
@@ -106,9 +106,9 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
     }
 
     /**
-     * How the node joins.
+     * The membership settings.
      *
-     * @param peerPort at which its links listen, now that they do
+     * @param peerPort the port that the links have bound
      */
     MemberSettings member(int peerPort, boolean isBlank, int lanes) {
         BindAddress peer =
@@ -212,7 +212,7 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
                 DrainSettings.DEFAULT.retryMillis());
     }
 
-    /** What may fail together with this node; empty if nothing is known. */
+    /** This node's failure domain; empty if unknown. */
     private String zone() {
         return config.find(ClusterKeys.ZONE).orElse("");
     }

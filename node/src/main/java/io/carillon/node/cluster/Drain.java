@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes work off this node: its shards before it stops, its clients when the operator asks. On the
- * cluster loop.
+ * Moves work off this node: its shards before it stops, and its clients on request. On the cluster
+ * loop.
  */
 final class Drain {
     private final CoreSettings settings;
@@ -29,7 +29,7 @@ final class Drain {
         this.scaling = scaling;
     }
 
-    /** From now on there are shards to hand over. */
+    /** The cluster is bootstrapped, so there are shards to hand over. */
     void founded(LeadershipHandover ofShards) {
         handover = ofShards;
     }

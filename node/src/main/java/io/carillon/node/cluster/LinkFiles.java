@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.security.KeyStore.PrivateKeyEntry;
 import java.security.cert.X509Certificate;
 
-/** Reads the certificates and keys of links as those of listeners are read. */
+/** Reads the links' certificates and keys in the same way as those of listeners. */
 record LinkFiles(KeyPassword password) implements LinkTls.Reader {
     @Override
     public PrivateKeyEntry identity(Path certificate, Path privateKey) throws PemException {

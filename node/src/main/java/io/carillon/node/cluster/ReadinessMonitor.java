@@ -18,18 +18,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks whether this node may serve, and lets clients in or sends them away by that. Time is
- * counted in looks: a process that stood still hears of the others before it judges. On the cluster
- * loop.
+ * Checks periodically whether this node may serve, and accepts or disconnects clients accordingly.
+ * Time is counted in checks, so a process that was paused hears from the others before it decides.
+ * On the cluster loop.
  */
 final class ReadinessMonitor {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
     private static final long LOOK_MILLIS = 200;
 
-    /** How many clients go at a look when the majority is lost. */
+    /** How many clients are disconnected per check after the quorum is lost. */
     private static final int SENT_AWAY_MAX = 1_000;
 
-    /** Clients of a drained node stay while it hands on its shards, but no longer than this. */
+    /** The longest that a drained node's clients stay while it hands over its shards. */
     private static final long HAND_OVER_LOOKS_MAX = 5_000 / LOOK_MILLIS;
 
     private static final String DRAINED = "this node is drained; use another one";
@@ -52,21 +52,21 @@ final class ReadinessMonitor {
     private @Nullable Scaling scaling;
     private @Nullable Interest wants;
 
-    /** From when all is known until majority or lease are lost. */
+    /** True from when the node has caught up until it loses its quorum or lease. */
     private boolean letsIn;
 
     /** How much longer connections wait for this node to regain its lease. */
     private long graceMillis;
 
-    /** Whether all leaders have said which connections are in still. */
+    /** Whether all leaders have confirmed which connections are still attached. */
     private boolean settled;
 
-    /** How many clients go at a look since this node is drained; 0 if it is not. */
+    /** How many clients are disconnected per check while draining; 0 if not drained. */
     private volatile int drainedAtOnce;
 
     private long drainedLooks;
 
-    /** In which load balancers still send clients to this node, and it lets them in. */
+    /** The checks during which load balancers may still send clients, which are accepted. */
     private long delayedLooks;
 
     private boolean stopped;
@@ -110,22 +110,22 @@ final class ReadinessMonitor {
         look();
     }
 
-    /** The cluster is founded, and this node's shards are being opened. */
+    /** The cluster is bootstrapped, and this node's shards are opening. */
     void founded(Scaling scales, Interest sharing) {
         scaling = scales;
         wants = sharing;
     }
 
-    /** Whether nothing was in the way at the last look. Any thread. */
+    /** Whether the last check found no obstacle. Any thread. */
     boolean isReady() {
         return waitsFor == null;
     }
 
     /**
-     * Says that this node is not ready; after a while lets nobody in and sends clients to other
-     * nodes, after what this node leads.
+     * Reports the node as not ready. After the delay and the handover of its shards, rejects new
+     * clients and disconnects the others.
      *
-     * @param clientsPerSecond how many; 0 to let them in again
+     * @param clientsPerSecond the rate of disconnects; 0 to accept clients again
      */
     void drain(int clientsPerSecond, long delayMillis) {
         drainedAtOnce = (int) Math.ceilDiv(clientsPerSecond * LOOK_MILLIS, 1_000);
@@ -137,7 +137,7 @@ final class ReadinessMonitor {
         return drainedAtOnce > 0;
     }
 
-    /** Clients are let in or not as at the last look. */
+    /** Stops the checks, and keeps the last decision. */
     void stop() {
         stopped = true;
     }
@@ -209,8 +209,8 @@ final class ReadinessMonitor {
 
     private @Nullable String unserved(Scaling founded, Interest sharing) {
         if (waitsFor == null && lease.isHeld()) {
-            // A node that comes is unknown to all others, and a shard's leader that is lost is
-            // missed by all: if that made them unready, clients would have nowhere to go.
+            // A joining node or a lost leader affects all nodes at once. If that made them unready,
+            // clients would have nowhere to go.
             return founded.unready(true);
         }
         int shard = leaders.firstWithoutLeader();

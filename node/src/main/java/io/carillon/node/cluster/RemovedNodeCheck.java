@@ -11,17 +11,17 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a node that has left for good from coming back by accident: the others count it no longer,
- * and would find one more for a majority on its side of a partition.
+ * Keeps a removed node from returning by accident. The others no longer count it, so it could give
+ * its side of a partition a false quorum.
  */
 public final class RemovedNodeCheck {
     private RemovedNodeCheck() {}
 
     /**
-     * Before the node meets others.
+     * Call before the node joins.
      *
-     * @param held what is on its disk of the cluster's founding
-     * @throws StartException if it is asked to leave and has nothing left to give up
+     * @param held the bootstrap state on its disk
+     * @throws StartException if it was asked to leave and has no replicas left
      */
     public static void check(
             RequestStore requests, @Nullable BootstrapStatus held, Voter self, RaftLog<?> log)

@@ -75,7 +75,7 @@ final class ServingGate implements SessionOwner {
         return pauses;
     }
 
-    /** Why nobody is let in; null lets them in. */
+    /** Sets why clients are rejected; null accepts them. */
     synchronized void obstacle(@Nullable Obstacle found) {
         if (found == null || !found.brief()) {
             for (AttachRequest request : waiting) {

@@ -28,7 +28,7 @@ public final class SharedBans implements OwnPart, Follower {
         this.bans = bans;
     }
 
-    /** Tells each change from now on; the map begins with all there are. */
+    /** Publishes each later change. The map starts with all existing bans. */
     public void shareThrough(BiConsumer<String, byte[]> map, Loop loop) {
         bans.listen(
                 ban -> {
@@ -52,7 +52,7 @@ public final class SharedBans implements OwnPart, Follower {
 
     @Override
     public void begin(NodeId owner) {
-        // What it says is taken as it comes.
+        // Changes are applied as they arrive.
     }
 
     @Override
@@ -65,12 +65,12 @@ public final class SharedBans implements OwnPart, Follower {
                 LOG.warn("ignoring an unreadable ban from node {}: {}", owner, e.getMessage());
             }
         }
-        // Taking them up blocks on the disk. One that is gone has ended, here as well.
+        // Merging blocks on the disk. A removed entry has expired, here too.
         background.execute(() -> bans.mergeLegacy(heard));
     }
 
     @Override
     public void complete(NodeId owner) {
-        // Nothing follows from what is not there.
+        // An absent entry means nothing.
     }
 }

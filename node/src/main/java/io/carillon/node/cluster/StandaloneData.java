@@ -10,13 +10,16 @@ import io.carillon.storage.Store;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a node stored when it ran alone: the first state of all shards, or of none. */
+/**
+ * The data from a node's time as a standalone node. It becomes the initial state of all shards, or
+ * of none.
+ */
 public final class StandaloneData {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
 
     private StandaloneData() {}
 
-    /** Whether this node ran alone, and stored something that no cluster has yet. */
+    /** Whether this node has standalone data that no cluster has adopted. */
     static boolean isIn(Store store, int shards) {
         return !StandaloneState.isReplicated(store) && !isEmpty(store, shards);
     }
@@ -31,13 +34,13 @@ public final class StandaloneData {
         return Spaces.isEmpty(store) && !MetadataLayout.hasRows(store, shards);
     }
 
-    /** Makes it the shards' first state, if the cluster was founded on this node's. */
+    /** Makes it the shards' initial state, if the cluster was bootstrapped from this node. */
     static void adopt(Store store, Voter self, BootstrapRecord bootstrapRecord) {
         if (StandaloneState.isReplicated(store)) {
-            return; // it has begun
+            return; // already adopted
         }
         if (isEmpty(store, bootstrapRecord.shards())) {
-            Spaces.clear(store); // counters, say, of sessions that are gone
+            Spaces.clear(store); // such as counters of deleted sessions
         } else if (bootstrapRecord.beginsWith(self)) {
             StandaloneState.replicate(store, self.node(), bootstrapRecord.shards());
             LOG.info(

@@ -205,15 +205,13 @@ record Traffic(
                 dataLanes().stream().map(TrafficLane::flush).toArray(CompletableFuture<?>[]::new));
     }
 
-    /** The node is not there any more; the result is for when it acts on nothing of before. */
+    /** The node has left. Run the result once it can no longer act. */
     Runnable gone(NodeId node, LongPredicate rejoined) {
         List<Runnable> ends = lanes.stream().map(each -> each.gone(node, rejoined)).toList();
         return () -> ends.forEach(Runnable::run);
     }
 
-    /**
-     * The node had taken this one for gone: what it was told before, it does not answer any more.
-     */
+    /** The node had considered this one down, so it will not respond to earlier requests. */
     void forgottenBy(NodeId node) {
         control().met(node); // the other lanes follow the order of their own links
         lanes.forEach(each -> each.forgottenBy(node));

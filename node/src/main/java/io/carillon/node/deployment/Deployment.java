@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The parts of a node that differ between a standalone node and one of a cluster. */
 public interface Deployment extends AutoCloseable {
-    /** Makes records durable; started. */
+    /** The started log that makes records durable. */
     ReplicatedLog<ShardRecord> log();
 
     LogStats logStats();
@@ -42,10 +42,10 @@ public interface Deployment extends AutoCloseable {
         return LoadedCertificates.NONE;
     }
 
-    /** Adds where the cluster's numbers are read. */
+    /** Registers the cluster's metrics. */
     void count(BrokerMetrics.Builder metrics);
 
-    /** The cluster's numbers of which there are several. */
+    /** The cluster's labelled metrics. */
     List<Table> tables();
 
     /** Its own loops, for metrics. */
@@ -53,7 +53,7 @@ public interface Deployment extends AutoCloseable {
         return List.of();
     }
 
-    /** Has all nodes know the same bans; before {@link #join}. */
+    /** Shares bans between the nodes. Call before {@link #join}. */
     void share(Bans bans);
 
     /**
@@ -62,13 +62,13 @@ public interface Deployment extends AutoCloseable {
      */
     default void shareTicketSecrets(Consumer<List<byte[]>> listener) {}
 
-    /** The other nodes, as the admin API asks them. */
+    /** The other nodes, for queries of the admin API. */
     OtherNodes others();
 
-    /** Steers the node among the others, for the admin API. */
+    /** Cluster administration, for the admin API. */
     ClusterAdmin steering(Shards shards);
 
-    /** What the leader of a shard reads; on the shard's loop. */
+    /** The store as a shard's leader reads it, on the shard's loop. */
     StoreView view(int shard);
 
     TopicTrie trie();
@@ -81,49 +81,52 @@ public interface Deployment extends AutoCloseable {
     /** The retained messages of all shards, or null if this node leads all. */
     @Nullable RetainedSource retained(Supplier<Shards> shards);
 
-    /** The retained messages of all shards, of which this node's are given. */
+    /** The retained messages of all shards; the local shards if this node leads all. */
     default RetainedSource retainedOr(Shards shards) {
         RetainedSource elsewhere = retained(() -> shards);
         return elsewhere == null ? shards : elsewhere;
     }
 
-    /** The event loops, as publications go to them. */
+    /** Wraps the event loops for the delivery of publications. */
     List<? extends DeliveryLoop> wrapEventLoops(List<? extends DeliveryLoop> eventLoops);
 
     /**
-     * The ways of publications that leave their event loop.
+     * Creates the delivery of publications that leave their event loop.
      *
      * @param eventLoops those of {@link #wrapEventLoops}
-     * @param publisher the router; asked for later
+     * @param publisher the router; resolved later
      */
     ShardDelivery shardDelivery(
             Shards shards, List<? extends DeliveryLoop> eventLoops, Supplier<ShardRouter> publisher)
             throws StartException;
 
-    /** What shards publish goes through, to the router. Once. */
+    /** The router through which shards publish. Call once. */
     ShardRouter shardRouter(Router router);
 
-    /** What connections publish goes through, to the router; after {@link #shardRouter}. */
+    /** The router through which connections publish. Call after {@link #shardRouter}. */
     MessageRouter messages(Router router);
 
-    /** The sessions as connections find them; after {@link #shardDelivery}. */
+    /** The sessions that connections attach to. Call after {@link #shardDelivery}. */
     SessionOwner sessions(Shards shards);
 
-    /** How long a new leader waits for connections of the last one to announce themselves. */
+    /** How long a new leader waits for the previous leader's connections to reattach. */
     long reattachMillis();
 
-    /** Opens the shards, now or when the cluster lets them; after {@link #shardDelivery}. */
+    /**
+     * Opens the shards, now or once the cluster assigns them. Call after {@link #shardDelivery}.
+     */
     void open(Shards shards) throws StartException;
 
     /**
-     * Meets the other nodes.
+     * Joins the other nodes.
      *
-     * @param parting told, perhaps again and again, when clients have to go, why and how many
-     * @param missed told when transient subscribers may have missed messages
+     * @param parting called, possibly repeatedly, with why and how many clients must be
+     *     disconnected
+     * @param missed called when transient subscribers may have missed messages
      */
     void join(ObjIntConsumer<String> parting, Runnable missed) throws StartException;
 
-    /** Completes once clients are served, or fails with the reason why they won't be. */
+    /** Completes once clients are served, or fails if they never will be. */
     CompletableFuture<Void> serving();
 
     /** Completes with a reason if the node has to stop. */

@@ -1,8 +1,8 @@
 package io.carillon.node.deployment;
 
 /**
- * A node that cannot start, for a reason that its operator can mend. The message is one sentence or
- * two: the cause and the next step. No stack trace.
+ * A node cannot start, for a reason that the operator can fix. The message has the cause and the
+ * next step. Has no stack trace.
  */
 public final class StartException extends Exception {
     private static final long serialVersionUID = 1L;

@@ -1,4 +1,4 @@
-/** The port between a node's start and what it runs as: standalone, or one of a cluster. */
+/** The interface between a node's startup and its mode: standalone or clustered. */
 @NullMarked
 package io.carillon.node.deployment;
 

@@ -6,18 +6,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Derives the most connections from the system's limit of open files. Each connection is an open
- * file; were they to take the last one, the store could not open its own and would fail for good.
+ * Derives the connection limit from the open-file limit. If connections used the last descriptor,
+ * the store could not open its files and would fail permanently.
  */
 public final class FileLimit {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
 
-    /** Tables and logs of the store, jars, sockets that listen, and connections being refused. */
+    /** For the store's tables and logs, jars, listening sockets, and connections being rejected. */
     private static final long RESERVED = 1_000;
 
     private FileLimit() {}
 
-    /** The connections to serve: as many as are wanted, if the system allows them. */
+    /** The configured connection limit, lowered to what the system allows. */
     public static int connections(int wanted) {
         if (!(ManagementFactory.getOperatingSystemMXBean()
                 instanceof UnixOperatingSystemMXBean system)) {
@@ -36,7 +36,7 @@ public final class FileLimit {
         return possible;
     }
 
-    /** Of a low limit half is kept back, so that there are some connections at all. */
+    /** With a low limit, only half is reserved, so that some connections are possible. */
     static int connections(int wanted, long files) {
         long possible = Math.max(files - RESERVED, files / 2);
         return (int) Math.max(1, Math.min(wanted, possible));

@@ -11,14 +11,13 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures how full the heap still is after a collection, in percent: what is garbage already
- * doesn't count. Nothing is short of memory if there was no collection for ten seconds; so a node
- * that stands still for want of memory goes on, and finds out.
+ * Measures the heap usage after a collection, in percent. Without a collection in ten seconds it
+ * reports 0, so a node that paused for lack of memory resumes and measures again.
  */
 public final class HeapPressure implements IntSupplier {
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Where objects grow old: the other pools are empty after a collection, or small. */
+    /** The old generation. The other pools are small, or empty after a collection. */
     private final List<MemoryPoolMXBean> pools =
             ManagementFactory.getMemoryPoolMXBeans().stream()
                     .filter(pool -> pool.getType() == MemoryType.HEAP)

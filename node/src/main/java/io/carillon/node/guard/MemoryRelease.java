@@ -7,17 +7,17 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the memory of a peak back to the system once the node is quiet. G1 shrinks the heap only
- * when it marks it, which a quiet node never makes it do. Marking at fixed intervals would cost a
- * large heap CPU for ever, so it is asked for once after each peak.
+ * Returns the memory of a peak to the system once the node is quiet. G1 shrinks the heap only after
+ * marking, which a quiet node never triggers. Periodic marking would cost a large heap CPU forever,
+ * so it is requested once after each peak.
  */
 public final class MemoryRelease implements AutoCloseable {
     private static final long INTERVAL_MILLIS = 5_000;
 
-    /** A node that allocates less in an interval is quiet: some thousand messages a second. */
+    /** Below this allocation per interval the node is quiet: a few thousand messages per second. */
     static final long QUIET_BYTES = 32L << 20;
 
-    /** One that allocates less is nearly idle, so that a pause holds up few messages. */
+    /** Below this the node is nearly idle, so a pause delays few messages. */
     static final long IDLE_BYTES = 2L << 20;
 
     static final int QUIET_INTERVALS = 4;
@@ -25,13 +25,13 @@ public final class MemoryRelease implements AutoCloseable {
 
     /** The process's memory. */
     interface Memory {
-        /** All that Java has allocated since its start. */
+        /** The total that the JVM has allocated since it started. */
         long allocatedBytes();
 
         /** The heap and the store's write buffers. */
         long heldBytes();
 
-        /** Begins to give back what is not needed, or stops. Does not block. */
+        /** Starts or stops releasing unused memory. Does not block. */
         void release(boolean on);
 
         /** Compacts the heap if it is small, which pauses the node. Does not block. */
@@ -41,7 +41,7 @@ public final class MemoryRelease implements AutoCloseable {
     private final Memory memory;
     private long allocatedBefore;
 
-    /** The least that was held since the last release. */
+    /** The minimum held since the last release. */
     private long heldAtRest;
 
     private int quietIntervals;

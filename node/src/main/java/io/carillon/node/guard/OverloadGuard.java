@@ -26,13 +26,13 @@ public final class OverloadGuard implements AutoCloseable {
     private static final int PAUSING_AFTER = 6;
     private static final int OVER_AFTER = 3;
 
-    /** The load that the node sheds. */
+    /** How the node sheds load. */
     public enum Relief {
         NONE(0),
         REFUSING_CLIENTS(1),
         PAUSING_PUBLISHERS(2);
 
-        /** As the metric shows it. */
+        /** The value of the metric. */
         public final int value;
 
         Relief(int value) {
@@ -65,7 +65,7 @@ public final class OverloadGuard implements AutoCloseable {
         this.deliveryLoops = deliveryLoops;
     }
 
-    /** Looks once a second. */
+    /** Starts checking once per second. */
     public OverloadGuard start(ScheduledExecutorService timer) {
         checks =
                 timer.scheduleWithFixedDelay(
@@ -91,7 +91,7 @@ public final class OverloadGuard implements AutoCloseable {
             calm = 0;
         } else {
             strained = 0;
-            // What was over a limit has to come down by a tenth of it before that counts.
+            // A value must fall 10 % below its limit to count as recovered.
             boolean well =
                     !isOver(delayMillis * 10, delayMillisMax * 9)
                             && !isOver(heap * 10L, heapPercentMax * 9L);

@@ -14,14 +14,18 @@ import java.util.Map.Entry;
 
 /** The heap and the store's write buffers of this process. One thread at a time. */
 final class ProcessMemory implements MemoryRelease.Memory {
-    /** With these G1 marks the heap beside the running program, and shrinks it. */
+    /** These options make G1 mark the heap concurrently, and shrink it. */
     private static final List<Entry<String, String>> MARKING =
             List.of(entry("G1PeriodicGCInterval", "2000"), entry("MaxHeapFreeRatio", "50"));
 
-    /** Marking leaves garbage between live objects. Compacting so little takes some 50 ms. */
+    /**
+     * Marking leaves garbage between live objects. Compacting a heap this small takes about 50 ms.
+     */
     private static final long COMPACTED_BYTES_MAX = 96L << 20;
 
-    /** Free heap that a peak has touched stays resident. Java wants the minimum lowered first. */
+    /**
+     * Free heap that a peak touched stays resident. The JVM requires lowering the minimum first.
+     */
     private static final List<Entry<String, String>> COMPACTING =
             List.of(entry("MinHeapFreeRatio", "10"), entry("MaxHeapFreeRatio", "25"));
 
@@ -67,7 +71,7 @@ final class ProcessMemory implements MemoryRelease.Memory {
         restore(before);
     }
 
-    /** Sets Java's options, and returns those that it has changed as they were. */
+    /** Sets JVM options, and returns the previous values of those that it changed. */
     private static List<VMOption> set(List<Entry<String, String>> options) {
         List<VMOption> before = new ArrayList<>();
         for (Entry<String, String> wanted : options) {
@@ -90,7 +94,7 @@ final class ProcessMemory implements MemoryRelease.Memory {
         return ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
     }
 
-    /** What the operator has chosen stays. */
+    /** Options that the operator set are not changed. */
     private static boolean isUsers(VMOption option) {
         return option.getOrigin() != VMOption.Origin.DEFAULT
                 && option.getOrigin() != VMOption.Origin.MANAGEMENT;

@@ -9,7 +9,7 @@ import io.carillon.metrics.Table;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The numbers of each bridge; one that runs at another node has none here but zeros. */
+/** The metrics of each bridge. They are zero for a bridge that runs on another node. */
 public final class BridgeMetrics {
     private BridgeMetrics() {}
 

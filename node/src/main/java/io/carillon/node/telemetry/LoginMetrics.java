@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Binds the metrics of log-ins with a password. */
+/** Binds the metrics of password logins. */
 public final class LoginMetrics {
     private LoginMetrics() {}
 

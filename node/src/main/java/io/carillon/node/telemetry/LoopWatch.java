@@ -12,9 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Gives each loop a task once a second, and measures how long the loop takes to get to it: what
- * every message waits there. An event loop that does not get to it for a minute has a fault that
- * only a restart ends, since event loops never block.
+ * Submits a task to each loop once per second, and measures its queueing delay, which every message
+ * shares. Event loops never block, so a delay of a minute means a fault that only a restart fixes.
  */
 @AnyThread
 public final class LoopWatch implements AutoCloseable {
@@ -28,7 +27,7 @@ public final class LoopWatch implements AutoCloseable {
     private final ScheduledFuture<?> asking;
     private volatile long lastNanos = System.nanoTime();
 
-    /** A loop, and since when it has a task that it has not got to; 0 if none. */
+    /** A loop, and when its pending probe was submitted; 0 if there is none. */
     private static final class Watched {
         private final Executor loop;
         private volatile long askedNanos;
@@ -53,7 +52,7 @@ public final class LoopWatch implements AutoCloseable {
                             delays.add(took);
                         });
             } catch (RejectedExecutionException _) {
-                askedNanos = 0; // the node stops
+                askedNanos = 0; // the node is stopping
             }
         }
 
@@ -85,18 +84,18 @@ public final class LoopWatch implements AutoCloseable {
         return new LoopWatch(eventLoops, shardLoops, timer);
     }
 
-    /** How long tasks wait, by the kind of loop. */
+    /** The queueing delays, by kind of loop. */
     public Map<String, List<Durations>> delays() {
         return Map.of("event", List.of(eventDelays), "shard", List.of(shardDelays));
     }
 
-    /** How long a task waits now for the slowest event loop. */
+    /** The current queueing delay of the slowest event loop. */
     public long eventDelayNanos() {
         long now = System.nanoTime();
         return eventLoops.stream().mapToLong(each -> each.delayNanos(now)).max().orElse(0);
     }
 
-    /** What stands still of the event loops, for people; empty if nothing does. */
+    /** Describes the stalled event loops; empty if there are none. */
     public List<String> standing() {
         return standing(System.nanoTime());
     }

@@ -10,7 +10,7 @@ import io.carillon.sink.SinkStatus;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The numbers of each sink, for the queues that this node leads. */
+/** The metrics of each sink, for the queues that this node leads. */
 public final class SinkMetrics {
     private SinkMetrics() {}
 

@@ -26,8 +26,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Publishes the broker's own topics at an interval, and keeps the last of each for new subscribers.
- * They live in memory only: after a restart they would be wrong.
+ * Publishes the {@code $SYS} topics periodically, and keeps the latest values for new subscribers.
+ * They are only in memory, since they would be stale after a restart.
  */
 @AnyThread
 public final class SysPublisher implements RetainedSource {
@@ -47,7 +47,7 @@ public final class SysPublisher implements RetainedSource {
         this.provenance = provenance;
     }
 
-    /** Publishes now and at each interval; closing the result ends it. */
+    /** Publishes now and at each interval, until the result is closed. */
     public AutoCloseable start(
             BrokerMetrics metrics,
             LongSupplier usedHeapBytes,

@@ -36,7 +36,7 @@ public final class Telemetry implements AutoCloseable {
     }
 
     /**
-     * Opens the HTTP endpoint, if there is to be one; the node is not ready yet.
+     * Opens the HTTP endpoint if it is enabled, and reports the node as not ready.
      *
      * @throws StartException if its address cannot be bound
      */
@@ -55,7 +55,7 @@ public final class Telemetry implements AutoCloseable {
         return new Telemetry(readiness, exporter);
     }
 
-    /** Shows more of the node's numbers. */
+    /** Exports more metrics. */
     public Telemetry show(List<Table> tables) {
         exporter.ifPresent(open -> tables.forEach(open.page()::show));
         return this;

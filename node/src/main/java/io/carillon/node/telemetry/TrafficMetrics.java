@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
-/** Binds the metrics of clients' traffic: the packets that event loops count, as they are shown. */
+/** Binds the metrics of client traffic, which the event loops count. */
 public record TrafficMetrics(EventLoopDeliveries deliveryLoops) {
     /** Packets of one type or QoS. */
     private record Flow(long received, long sent) {

@@ -50,8 +50,8 @@ public final class StalePublishFilter {
             if (wills.size() > PUBLISHERS_MAX) {
                 wills.pollFirstEntry();
             }
-        } else if (publication.qos() != QoS.EXACTLY_ONCE && wills.get(topic) instanceof Long will) {
-            return will
+        } else if (publication.qos() != QoS.EXACTLY_ONCE && wills.containsKey(topic)) {
+            return wills.get(topic)
                     == Wills.originOf(
                             ShardHash.shardOf(publisher, shards), publication.attachment());
         }

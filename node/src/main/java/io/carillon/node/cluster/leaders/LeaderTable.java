@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The leader of each shard, by what leaders said themselves. On the cluster loop. */
+/** The leader of each shard, as the leaders announced it. On the cluster loop. */
 public final class LeaderTable implements ShardLeaders {
     private final Leaders leaders;
     private final @Nullable NodeId[] known;
@@ -46,12 +46,12 @@ public final class LeaderTable implements ShardLeaders {
         listeners.add(listener);
     }
 
-    /** Whether the node is known to lead any. */
+    /** Whether the node is known to lead any shard. */
     public boolean isLeading(NodeId node) {
         return Arrays.asList(known).contains(node);
     }
 
-    /** The first of the shards that nobody is known to lead, or -1. */
+    /** The first shard without a known leader, or -1. */
     public int firstWithoutLeader() {
         for (int i = 0; i < known.length; i++) {
             if (known[i] == null) {

@@ -14,8 +14,8 @@ import io.carillon.loop.Loop;
 import java.nio.ByteBuffer;
 
 /**
- * The parts that track the leaders of shards: what this node hears of it and says of its own. On
- * the cluster loop.
+ * The parts that track the shards' leaders, and announce this node's leaderships. On the cluster
+ * loop.
  */
 public record Leaderships(
         Leaders leaders,

@@ -26,16 +26,19 @@ public final class ShardOpener {
     private final Consumer<Throwable> failed;
     private final AtomicBoolean warm = new AtomicBoolean();
 
-    /** Those that are being opened: the log asks for them until they are. */
+    /** The shards being opened. The log keeps requesting them until they are open. */
     private final Set<ShardId> opening = new HashSet<>();
 
-    /** Those that the log asked for: not to be opened again when the bootstrap record is known. */
+    /**
+     * The shards that the log requested before the bootstrap record was known; they are not opened
+     * again.
+     */
     private final Set<ShardId> early = new HashSet<>();
 
     /**
-     * Opens nothing yet.
+     * Creates an opener.
      *
-     * @param failed told why a shard can't be opened; on any thread
+     * @param failed gets the reason why a shard cannot be opened, on any thread
      */
     public ShardOpener(
             Voter self, RaftLog<?> log, Shards shards, Loop loop, Consumer<Throwable> failed) {
@@ -46,7 +49,7 @@ public final class ShardOpener {
         this.failed = failed;
     }
 
-    /** Opens those that the cluster was founded with, or the store knows better of. */
+    /** Opens the replicas from the bootstrap record, unless the store has a newer configuration. */
     public void founded(BootstrapRecord bootstrapRecord) {
         for (int i = 0; i < bootstrapRecord.shards(); i++) {
             ShardId shard = new ShardId(i);
@@ -67,7 +70,7 @@ public final class ShardOpener {
         shards.begin();
     }
 
-    /** A replica is to be here from now on. */
+    /** A replica was assigned to this node. */
     public void assigned(ShardId shard, GroupConfiguration generation) {
         log.place(shard, generation);
         if (opening.add(shard)) {

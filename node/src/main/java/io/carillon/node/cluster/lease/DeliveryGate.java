@@ -37,12 +37,13 @@ public final class DeliveryGate implements Gate {
         this.bytesMax = bytesMax;
     }
 
-    /** Goes by that lease from now on. */
     public void setLease(Lease granted) {
         lease = granted;
     }
 
-    /** The lease is about to be held again, and nobody has been told of a subscription since. */
+    /**
+     * The lease is about to be regained, and no subscription has been acknowledged in the meantime.
+     */
     public void open() {
         loop.assertInside();
 
@@ -61,8 +62,8 @@ public final class DeliveryGate implements Gate {
     }
 
     /**
-     * The node had given this one up, or is given up: what it sent before is answered without this
-     * node, and whoever has subscribed since did not ask for it.
+     * One of the two nodes considered the other down. Its waiting messages were acknowledged
+     * without this node, and must not reach clients that subscribed later.
      */
     public void forget(NodeId node) {
         loop.assertInside();

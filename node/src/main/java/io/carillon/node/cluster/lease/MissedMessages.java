@@ -9,9 +9,9 @@ import java.util.function.BiPredicate;
 import java.util.function.IntSupplier;
 
 /**
- * Notices that transient subscribers of this node may have missed messages: another node had given
- * it up, and has answered publishers without it. Who has missed something hears of it by the end of
- * the connection, as a session that ends with it promises nothing beyond. On the cluster loop.
+ * Detects that this node's transient subscribers may have missed messages, because another node
+ * considered it down and acknowledged publishers without it. Those subscribers are disconnected,
+ * which ends their sessions and so reveals the gap. On the cluster loop.
  */
 public final class MissedMessages {
     private static final long EVER = Long.MIN_VALUE / 2;
@@ -20,7 +20,7 @@ public final class MissedMessages {
     private final IntSupplier clusterSize;
     private final Runnable disconnect;
 
-    /** The starts that have met this one. */
+    /** The incarnations that have connected to this node. */
     private final Map<NodeId, Incarnation> met = new HashMap<>();
 
     /** The starts that have granted this node's lease. Only they report that they left it out. */
@@ -47,7 +47,7 @@ public final class MissedMessages {
         this.disconnect = disconnect;
     }
 
-    /** A start of a node has met this one: for the first time, or since it had given it up. */
+    /** An incarnation has connected, for the first time or after it considered this node down. */
     public void met(NodeId node, Incarnation start, long nowMillis) {
         met.put(node, start);
         returns.put(node, nowMillis);
@@ -72,7 +72,7 @@ public final class MissedMessages {
                 });
     }
 
-    /** The lease is about to be held again: whoever subscribes from now on misses nothing. */
+    /** The lease is about to be regained, so later subscribers miss nothing. */
     public void resumed() {
         if (mayHaveBeenPassed()) {
             disconnect.run();

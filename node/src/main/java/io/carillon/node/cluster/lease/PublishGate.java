@@ -44,7 +44,7 @@ public final class PublishGate implements ShardRouter, MessageRouter {
     private final long bytesMax;
     private volatile @Nullable Lease lease;
 
-    /** Those that are held or on their way to it: nothing overtakes them. */
+    /** The publications that are held or about to be. Nothing may overtake them. */
     private final AtomicInteger behind = new AtomicInteger();
 
     /** The same for each client, counted from its will on. */
@@ -57,9 +57,9 @@ public final class PublishGate implements ShardRouter, MessageRouter {
     private record Held(Runnable task, Receipt receipt, int bytes, @Nullable String willOf) {}
 
     /**
-     * Lets nothing through before {@link #setLease}.
+     * Passes nothing before {@link #setLease}.
      *
-     * @param bytesMax what may wait; more is refused
+     * @param bytesMax the limit for held publications; further ones are rejected
      */
     public PublishGate(Loop loop, Router router, long bytesMax) {
         this.loop = loop;
@@ -67,19 +67,18 @@ public final class PublishGate implements ShardRouter, MessageRouter {
         this.router = router;
     }
 
-    /** Goes by that lease from now on. */
     public void setLease(Lease granted) {
         lease = granted;
     }
 
-    /** The lease may be held again. On the cluster loop. */
+    /** The lease may have been regained. On the cluster loop. */
     public void look() {
         loop.assertInside();
         while (!waiting.isEmpty() && isHeld()) {
             Held first = waiting.remove();
             waitingBytes.addAndGet(-first.bytes());
-            // Else it may have been published elsewhere since, by another leader or over a newer
-            // connection: nobody gets it from here.
+            // Otherwise another leader or a newer connection may have published it since, so it
+            // must not be delivered from here.
             boolean stands = first.receipt().isCurrent();
             pass(first, stands ? first.task() : () -> first.receipt().done(NOT_LEADER));
         }
@@ -109,7 +108,10 @@ public final class PublishGate implements ShardRouter, MessageRouter {
         publish(publication, SharedSelection.NONE, receipt);
     }
 
-    /** By what is known: a shared subscription that is not is chosen for when it goes. */
+    /**
+     * Selects by the known routes. For an unknown shared subscription, the member is selected when
+     * the publication is released.
+     */
     @Override
     public SharedSelection choose(Topic topic) {
         return isHeld()

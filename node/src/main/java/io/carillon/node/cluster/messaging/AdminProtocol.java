@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Carries what nodes ask each other for the admin API. */
+/** Carries the admin API's queries between nodes. */
 @AnyThread
 public final class AdminProtocol implements OtherNodes {
     private final PeerSender sender;
@@ -23,9 +23,9 @@ public final class AdminProtocol implements OtherNodes {
     private volatile @Nullable Function<byte[], byte[]> answers;
 
     /**
-     * One that answers nothing yet.
+     * Creates the protocol, which does not respond yet.
      *
-     * @param counted the nodes that the cluster counts, this one among them; any thread
+     * @param counted the cluster's nodes, including this one; any thread
      */
     public AdminProtocol(
             PeerSender sender, PeerMessageDispatcher dispatcher, Supplier<Set<NodeId>> counted) {

@@ -25,7 +25,10 @@ import java.util.concurrent.CompletionException;
  * node: so it changes neither what arrives nor the order. On its lane.
  */
 public final class TrafficSender implements Peers {
-    /** A larger message goes alone: it gains nothing, and may be too large for its receiver. */
+    /**
+     * A larger message is sent alone: batching gains nothing, and the batch might exceed the
+     * receiver's limit.
+     */
     private static final int MESSAGE_BYTES_MAX = 8 << 10;
 
     private static final long FLUSH_MILLIS_MAX = 1_000;
@@ -114,7 +117,7 @@ public final class TrafficSender implements Peers {
                         PeerCodec.encode(message, clocks.of(to)));
     }
 
-    /** Adds to the node's batch; false if it has none that takes this. */
+    /** Adds to the node's open batch; false if there is none or it cannot take this message. */
     private boolean add(NodeId to, Delivery delivery, Publishing publishing) {
         Open known = open.get(to);
         if (known == null
@@ -127,7 +130,7 @@ public final class TrafficSender implements Peers {
         return true;
     }
 
-    /** Begins a new batch with it; false if it has to go alone. */
+    /** Starts a new batch with it; false if it must be sent alone. */
     private boolean open(NodeId to, Delivery delivery, Publishing publishing) {
         close(to);
         unflushed.add(to);
