@@ -10,8 +10,11 @@ final class LinkHistory {
     final RetainedMirror mirror;
     final RetainedResend resend;
 
-    /** The filters of look-ups that the remote session may still have. */
+    /** The additional filters of a fetch that the remote session may still have. */
     final Set<String> lookedUp = new LinkedHashSet<>();
+
+    /** Whether the remote broker allows only the configured spelling of a wildcard filter. */
+    boolean rejectsOtherFilters;
 
     /** Whether the remote broker has acknowledged the subscriptions of this configuration. */
     boolean subscribedRemotely;

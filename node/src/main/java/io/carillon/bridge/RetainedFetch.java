@@ -1,5 +1,6 @@
 package io.carillon.bridge;
 
+import io.carillon.bridge.RetainedMirror.Origin;
 import io.carillon.bridge.RetainedMirror.Unsent;
 import io.carillon.bridge.TopicMappings.Passage;
 import io.carillon.loop.OnEventLoop;
@@ -12,6 +13,7 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.Unsuback;
 import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.topic.TopicSets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -117,7 +119,7 @@ final class RetainedFetch {
                                 ? RetainHandling.ALWAYS
                                 : RetainHandling.IF_NEW);
             }
-        } else if (history.subscribedRemotely) {
+        } else if (history.subscribedRemotely && !fetchesAtQos0()) {
             unsubscribe();
         } else if (v5 && !newSession) {
             subscribe(RetainHandling.NEVER);
@@ -128,6 +130,15 @@ final class RetainedFetch {
             read(mirror.compareAll(unsent ? Unsent.ANY : queueless), mirror.topics().filters());
             subscribe(RetainHandling.ALWAYS);
         }
+    }
+
+    /**
+     * Carillon omits a stored message that a live one has superseded, so the two must not look
+     * alike. It delivers one copy for overlapping subscriptions, at the highest QoS. Additional
+     * subscriptions at QoS 0 therefore bring the stored messages, and do not affect live ones.
+     */
+    private boolean fetchesAtQos0() {
+        return remote.isCarillon() && !history.rejectsOtherFilters;
     }
 
     /** Whether the remote broker's packets have to wait for the local values. */
@@ -153,11 +164,37 @@ final class RetainedFetch {
                 mirror.meetsBacklog();
             }
         }
-        switch (enabled ? mirror.incoming(packet) : RetainedMirror.Verdict.FORWARD) {
+        switch (enabled
+                ? mirror.incoming(packet, origin(packet))
+                : RetainedMirror.Verdict.FORWARD) {
             case FORWARD -> in.publish(packet);
             case RESTORE -> in.publish(packet, true);
             case SKIP -> in.skip(packet);
         }
+    }
+
+    private Origin origin(Publish packet) {
+        if (comparison == null || !packet.retain() || !packet.qos().acknowledged()) {
+            return Origin.PRESUMED_STORED;
+        }
+        String topic = packet.message().topic().name();
+        boolean mayBeStored =
+                asking.all().stream()
+                        .filter(each -> each.qos().acknowledged())
+                        .map(each -> each.rule().filter())
+                        .anyMatch(filter -> bringsStored(filter, topic));
+        if (!mayBeStored) {
+            return Origin.LIVE;
+        }
+        return hurried && remote.isCarillon() ? Origin.AMBIGUOUS : Origin.PRESUMED_STORED;
+    }
+
+    /** AWS IoT Core, which has these two limits, sends no retained messages for a wildcard. */
+    private boolean bringsStored(String filter, String topic) {
+        boolean exactOnly =
+                remote.server().maximumQos() != QoS.EXACTLY_ONCE
+                        && !remote.server().subscriptionIdentifiersAvailable();
+        return exactOnly ? filter.equals(topic) : TopicSets.matches(filter, topic);
     }
 
     /** Call periodically, with the length of the outgoing queue. */
@@ -260,10 +297,11 @@ final class RetainedFetch {
 
     private void ask() {
         stage = Stage.RECEIVING;
-        if (!Objects.requireNonNull(comparison).coversAll()) {
-            history.lookedUp.addAll(asking.filters());
-            history.lookedUp.removeAll(setup.in().filters());
+        if (fetchesAtQos0()) {
+            asking = asking.atQos0Beside(setup.in().filters());
         }
+        history.lookedUp.addAll(asking.filters());
+        history.lookedUp.removeAll(setup.in().filters());
         subscribe(RetainHandling.ALWAYS);
     }
 
@@ -282,6 +320,9 @@ final class RetainedFetch {
                 (filter, reason) -> {
                     if (lookup) {
                         mirror.topics().localName(Topic.of(filter)).ifPresent(refused::add);
+                    } else if (!setup.in().filters().contains(filter)) {
+                        history.rejectsOtherFilters = true;
+                        mirror.distrust();
                     } else {
                         LOG.warn(
                                 "bridge {}: the remote broker rejected the subscription to {}: {}",
@@ -326,7 +367,7 @@ final class RetainedFetch {
         in.publish(new Publish(deletion, QoS.AT_MOST_ONCE, true, false, 0));
     }
 
-    /** Ends the subscriptions of look-ups, also those that the last connection has left. */
+    /** Ends the additional subscriptions, also those that the last connection has left. */
     private void unsubscribe() {
         unsubscribing = history.lookedUp.stream().limit(RemoteSubscriber.FILTERS_MAX).toList();
         if (!unsubscribing.isEmpty()) {

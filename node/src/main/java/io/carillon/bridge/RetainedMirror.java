@@ -40,6 +40,15 @@ final class RetainedMirror {
         RESTORE
     }
 
+    /** Whether a message during a comparison was just published, or answers the SUBSCRIBE. */
+    enum Origin {
+        LIVE,
+        /** If it is live after all, the stored message follows, and is forwarded in its place. */
+        PRESUMED_STORED,
+        /** No stored message would follow a live one, so a duplicate is the lesser harm. */
+        AMBIGUOUS
+    }
+
     /** Which local values of two-way topics may be newer than what a comparison receives. */
     enum Unsent {
         NONE,
@@ -139,7 +148,7 @@ final class RetainedMirror {
         return comparison;
     }
 
-    /** Some local values could not be read. */
+    /** Some local or remote values could not be read. */
     void distrust() {
         unsent = Unsent.ANY;
         inconclusive = true;
@@ -176,7 +185,7 @@ final class RetainedMirror {
     }
 
     /** A message of the remote broker. */
-    Verdict incoming(Publish packet) {
+    Verdict incoming(Publish packet, Origin origin) {
         Message message = packet.message();
         Topic topic = packet.retain() ? topics.localName(message.topic()).orElse(null) : null;
         if (topic == null) {
@@ -187,8 +196,8 @@ final class RetainedMirror {
         long value = digest(message.payload());
         TopicState entry = comparison == null ? null : comparison.entry(topic);
         Verdict verdict =
-                entry != null && isAnswer(packet, entry)
-                        ? judge(message, topic, entry, value, isOwn)
+                entry != null && isAnswer(packet, entry) && origin != Origin.LIVE
+                        ? judge(message, topic, entry, value, isOwn, origin)
                         : Verdict.FORWARD;
         if (twoWay) {
             remember(visible, topic, true);
@@ -217,11 +226,17 @@ final class RetainedMirror {
     }
 
     private Verdict judge(
-            Message remote, Topic topic, TopicState local, long value, boolean isOwn) {
+            Message remote,
+            Topic topic,
+            TopicState local,
+            long value,
+            boolean isOwn,
+            Origin origin) {
         boolean isRenewed =
                 local.isCopy
                         && remote.expiresAtMillis() - EXPIRY_SLACK_MILLIS > local.expiresAtMillis;
-        if (local.values.contains(value) && !isRenewed) {
+        boolean mayBeRepeated = origin == Origin.AMBIGUOUS && local.isCopy && !local.wentOut;
+        if (local.values.contains(value) && !isRenewed && !mayBeRepeated) {
             return Verdict.SKIP;
         }
         if (!topics.isTwoWay(topic)) {

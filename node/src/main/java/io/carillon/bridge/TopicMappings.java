@@ -81,6 +81,35 @@ record TopicMappings(List<Passage> all) {
         return filters;
     }
 
+    /**
+     * Subscriptions at QoS 0 for the same topics, which replace none of the given ones. A filter
+     * that is given and has no other spelling stays as it is.
+     */
+    TopicMappings atQos0Beside(Set<String> given) {
+        List<Passage> beside = new ArrayList<>();
+        for (Passage each : all) {
+            String filter = each.rule().filter();
+            if (!given.contains(filter)) {
+                beside.add(atQos0(filter));
+            } else if (each.qos().acknowledged()
+                    && filter.endsWith("#")
+                    && !filter.startsWith("$")) {
+                // a/# is a/+/# and a. If one of them is given, its own line covers it.
+                String parent = filter.substring(0, Math.max(0, filter.length() - 2));
+                Stream.of(filter.replace("#", "+/#"), parent)
+                        .filter(part -> !part.isEmpty() && !given.contains(part))
+                        .forEach(part -> beside.add(atQos0(part)));
+            } else {
+                beside.add(each);
+            }
+        }
+        return new TopicMappings(beside.stream().distinct().toList());
+    }
+
+    private static Passage atQos0(String filter) {
+        return new Passage(new TopicMap.Rule(filter, "", ""), QoS.AT_MOST_ONCE);
+    }
+
     /** Subscribes a client of the sending broker; its own messages don't come back. */
     void subscribe(MqttClient client, RetainHandling retained) {
         subscribe(client, _ -> retained);

@@ -246,6 +246,42 @@ final class RetainedStateTest {
         assertEquals(Set.of(changed), retainedAt(sites.edge));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"down/", "both/"})
+    void aRepeatedPayloadArrivesDuringTheComparisonAndStoredOnesDoNot(String prefix) {
+        start("5", 1);
+        Client watcher = sites.client("watcher", sites.edge);
+        watcher.subscribe(prefix + "#", QoS.AT_LEAST_ONCE).goOnline();
+        sites.await(30, watcher::isServed);
+        List<Published> stored = new ArrayList<>();
+        for (int i = 0; i < 1_500; i++) {
+            stored.add(retain(office, prefix + (1_000 + i), 1, 8));
+        }
+        beginOutage();
+        sites.link.cut(0);
+        sites.await(30, () -> sites.bridge().isConnected());
+        List<Published> repeated = stored.reversed().subList(0, 400);
+        for (Published each : repeated) {
+            office.publish(each);
+            sites.world.pass(15);
+        }
+        sites.world.pass(20_000);
+        List<Published> received = Sites.received(watcher);
+        assertEquals(repeated, received.subList(stored.size(), received.size()));
+    }
+
+    @Test
+    void aNewRemoteSessionRepeatsWhatMayBeLive() {
+        sites.central.set("mqtt.sessionExpiryMax", "5s");
+        start("5", 1);
+        Published command = retain(office, "down/command", 1, 8);
+        beginOutage();
+        sites.world.pass(10_000);
+        sites.link.cut(0);
+        assertBothRetain(List.of(command));
+        assertEquals(List.of(command, command), Sites.received(sites.device));
+    }
+
     @Test
     void withoutFetchingOnlyQueuedChangesComeIn() {
         sites.edge.set("bridges.b.fetchRetained", "false");
