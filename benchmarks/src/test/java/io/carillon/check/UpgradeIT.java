@@ -40,7 +40,7 @@ final class UpgradeIT {
         upgrade("");
     }
 
-    /** The last release has this build's level, so finalizing changes only a lower one. */
+    /** The cluster has not been finalized since the release before the last. */
     @Test
     @Tag("soak")
     void raisingTheFeatureLevelKeepsThePromises() throws Exception {
@@ -66,7 +66,7 @@ final class UpgradeIT {
             String upgraded = "node-" + node + " gets the other program";
             assertTrue(ended.output().contains(upgraded), upgraded);
         }
-        assertTrue(ended.output().contains("finalized at feature level 5"), ended.output());
+        assertTrue(ended.output().contains("finalized at feature level 6"), ended.output());
     }
 
     private String tls() throws Exception {

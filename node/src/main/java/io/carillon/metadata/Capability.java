@@ -102,6 +102,9 @@ public enum Capability {
     STREAM_ORIGINS(FeatureLevel.V5),
     /** Added partitions of a work queue wait key by key, and jobs without a key are spread. */
     KEYED_PARTITIONS(FeatureLevel.V5),
+
+    /** Older releases would ignore a stored bridge with publishRate, fetchRetained or tls.alpn. */
+    CLOUD_BRIDGE_KEYS(FeatureLevel.V6),
     ;
 
     private final int level;

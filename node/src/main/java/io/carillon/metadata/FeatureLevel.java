@@ -29,8 +29,10 @@ public final class FeatureLevel {
     /** The formats of release 7cd542f0 (0.4.0). */
     public static final int V5 = 5;
 
+    public static final int V6 = 6;
+
     /** The highest level that this release supports. */
-    public static final int LATEST = V5;
+    public static final int LATEST = V6;
 
     private final Map<Integer, CompletableFuture<Void>> awaited = new ConcurrentHashMap<>();
     private volatile int current;

@@ -11,6 +11,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.testing.AdminCalls;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -110,6 +111,26 @@ final class ManagedConnectorsTest {
                 ctl(node, "resumed", "sink resume web");
                 assertEquals(List.of("1", "2"), web.bodies(2));
             }
+        }
+    }
+
+    @Test
+    void keysThatTheLastReleaseWouldNotReadWaitForFinalize() throws Exception {
+        List<String> updates =
+                List.of(
+                        "bridge update up --set publishRate.messages=5",
+                        "bridge update up --set publishRate.bytes=1KiB",
+                        "bridge update up --set fetchRetained=false",
+                        "bridge update up --set tls.enabled=true --set tls.alpn=mqtt");
+        try (WebService unused = new WebService();
+                SinkNode node = new SinkNode(folder, "", "node.initialFeatureLevel=5")) {
+            String remote = URI.create(unused.url()).getAuthority();
+            ctl(node, "Created", "bridge create up --set topics=a --set remotes=" + remote);
+            for (String update : updates) {
+                node.ctl().expect(1, "carillonctl cluster finalize", update.split(" "));
+            }
+            ctl(node, "", "cluster finalize --yes");
+            updates.forEach(update -> ctl(node, "Updated", update));
         }
     }
 

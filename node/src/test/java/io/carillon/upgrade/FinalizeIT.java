@@ -39,8 +39,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class FinalizeIT {
     private static final String ADDED = "added-while-mixed";
 
-    /** The last release that lacks this build's feature level. Only the soak tier builds it. */
-    private static final Release LOWER = Release.FIFTH;
+    /** The last release that lacks this build's feature level. */
+    private static final Release LOWER = Release.SIXTH;
 
     @TempDir Path folder;
 
@@ -119,7 +119,6 @@ final class FinalizeIT {
         }
     }
 
-    /** The last release has this build's level, so only older data leaves one to raise. */
     @Test
     @Tag("cluster")
     void aClusterOfTheLastReleaseKeepsItsState() throws IOException {
@@ -127,7 +126,7 @@ final class FinalizeIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "THIRD", "FOURTH", "SIXTH"})
+    @EnumSource(names = {"SECOND", "THIRD", "FOURTH", "FIFTH"})
     @Tag("soak")
     void aClusterAtAnotherLevelKeepsItsState(Release release) throws IOException {
         upgradeCluster(release);

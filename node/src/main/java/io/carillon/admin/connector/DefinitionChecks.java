@@ -4,16 +4,21 @@ import com.google.rpc.Code;
 import io.carillon.admin.reply.MetadataCalls;
 import io.carillon.api.Refused;
 import io.carillon.config.Mistake;
+import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.connector.Definition;
 import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Rejects a change that parses but cannot work. */
 final class DefinitionChecks {
+    private static final Set<String> CLOUD_BRIDGE_KEYS =
+            Set.of("publishRate.messages", "publishRate.bytes", "fetchRetained", "tls.alpn");
+
     private DefinitionChecks() {}
 
     /** Returns warnings. What the stored definition already had does not block other changes. */
@@ -26,6 +31,12 @@ final class DefinitionChecks {
         if (next.settings().containsKey("http.format")) {
             MetadataCalls.require(
                     store.features(), Capability.HTTP_SINK_FORMATS, "a sink's http.format");
+        }
+        for (String key : next.settings().keySet()) {
+            if (next.config() instanceof BridgeConfig && CLOUD_BRIDGE_KEYS.contains(key)) {
+                MetadataCalls.require(
+                        store.features(), Capability.CLOUD_BRIDGE_KEYS, "a bridge's " + key);
+            }
         }
         List<Mistake> known = stored == null ? List.of() : Mistake.in(stored.config());
         List<String> warnings = new ArrayList<>();

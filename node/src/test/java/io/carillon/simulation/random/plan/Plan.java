@@ -120,7 +120,7 @@ public record Plan(
     public int featureLevel() {
         return usesDefaults() || chance("latest level", 80)
                 ? FeatureLevel.LATEST
-                : between("level", 1, FeatureLevel.LATEST - 1);
+                : between("level", 1, FeatureLevel.V4); // 5 lacks only keys of bridges
     }
 
     /** Whether clients log in as stored users, which classes and rules refer to. */
