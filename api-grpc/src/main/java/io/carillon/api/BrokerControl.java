@@ -5,32 +5,32 @@ import io.carillon.api.between.NodeQuestion;
 import java.util.List;
 
 /**
- * The port through which the admin API reaches a broker: the nodes, and an answer of each. Who
- * gives the answers of the whole cluster asks all nodes and puts the parts together. Calls block;
- * they are made on virtual threads.
+ * The interface through which the admin API queries the nodes of a broker. A cluster-wide response
+ * merges the responses of all nodes. Calls block, and run on virtual threads.
  */
 public interface BrokerControl {
     /** The name of this node. */
     String self();
 
-    /** The nodes that the cluster counts now, by name, this one among them; in reach or not. */
+    /** The names of the cluster's nodes, including this one, whether reachable or not. */
     List<String> nodes();
 
     /**
-     * Asks a node, perhaps this one.
+     * Sends a request to a node, possibly this one.
      *
-     * @param timeoutMillis how long to wait; the node may act on the question after that
+     * @param timeoutMillis how long to wait; the node may still execute the request afterwards
      * @return never a {@link io.carillon.api.between.Refusal}
-     * @throws Refused if the node refuses, is not in reach (UNAVAILABLE), or does not answer in
-     *     time (DEADLINE_EXCEEDED)
+     * @throws Refused if the node rejects it, is unreachable (UNAVAILABLE), or times out
+     *     (DEADLINE_EXCEEDED)
      */
     NodeAnswer ask(String node, NodeQuestion question, long timeoutMillis) throws Refused;
 
     /**
-     * Subscribes at this node, to what is published at any. Returns once all nodes know of it.
+     * Subscribes on this node to messages from all nodes. Returns once all nodes know the
+     * subscription.
      *
-     * @param filter a topic filter, of no shared subscription
-     * @throws Refused if it is none
+     * @param filter a topic filter that is not a shared subscription
+     * @throws Refused if it is invalid
      */
     MessageFeed subscribe(String filter) throws Refused;
 }

@@ -2,7 +2,7 @@ package io.carillon.api;
 
 import java.util.function.Predicate;
 
-/** A condition on a text: in its pattern a * stands for any characters. An empty one holds. */
+/** A text pattern in which * matches any characters. An empty pattern matches everything. */
 public final class Glob implements Predicate<String> {
     private final String pattern;
     private final String[] parts;
@@ -12,7 +12,7 @@ public final class Glob implements Predicate<String> {
         this.parts = pattern.split("\\*", -1);
     }
 
-    /** True if one text alone fulfils it: the pattern. */
+    /** True if it matches only the pattern's own text. */
     public boolean isExact() {
         return parts.length == 1 && !pattern.isEmpty();
     }

@@ -3,9 +3,9 @@ package io.carillon.api;
 import io.carillon.api.v1.SubscribeEvent;
 import org.jspecify.annotations.Nullable;
 
-/** Messages that come for a subscription of an operator. For one thread; any may close it. */
+/** The messages of an operator's subscription. One thread reads; any may close it. */
 public interface MessageFeed extends AutoCloseable {
-    /** The next message; blocks until there is one. Tells how many were dropped before it. */
+    /** Blocks until the next message, which reports how many were dropped before it. */
     SubscribeEvent next() throws InterruptedException;
 
     /** Like {@link #next}, but null after the timeout. */

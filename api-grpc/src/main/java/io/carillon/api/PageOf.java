@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 
 /**
- * The first of many things in an order, each once: whoever goes through a large set without an
- * order keeps no more than a page.
+ * Keeps the first distinct items in an order, so that scanning a large unsorted set needs memory
+ * for only one page.
  */
 public final class PageOf<T> {
     private final TreeSet<T> first;
@@ -16,16 +16,16 @@ public final class PageOf<T> {
     private boolean more;
 
     /**
-     * An empty page.
+     * Creates an empty page.
      *
-     * @param size how many it takes, at least 1
+     * @param size its capacity, at least 1
      */
     public PageOf(Comparator<? super T> order, int size) {
         this.first = new TreeSet<>(order);
         this.size = size;
     }
 
-    /** Offers a thing that stands behind the page before. */
+    /** Offers an item that sorts after the previous page. */
     public void add(T thing) {
         if (first.size() == size && first.comparator().compare(thing, first.last()) > 0) {
             more = true;
@@ -36,10 +36,10 @@ public final class PageOf<T> {
     }
 
     /**
-     * What it has, in order; not all of it if that is much.
+     * The items in order, up to a size limit.
      *
-     * @param bytes how large a thing is
-     * @param bytesMax of those before the last one
+     * @param bytes the size of an item
+     * @param bytesMax the limit for all items before the last one
      */
     public List<T> things(ToIntFunction<T> bytes, int bytesMax) {
         List<T> things = new ArrayList<>(first.size());
@@ -60,7 +60,7 @@ public final class PageOf<T> {
         return more && first.comparator().compare(item, first.last()) > 0;
     }
 
-    /** True if there are more than {@link #things} gave. */
+    /** True if there are more items than {@link #things} returned. */
     public boolean hasMore() {
         return more;
     }

@@ -4,8 +4,8 @@ import com.google.rpc.Code;
 import java.util.Map;
 
 /**
- * Something that is asked for can't be had. The message names the cause and the next step: people
- * read it as it is. No stack trace.
+ * A rejected request. The message is shown to people, and names the cause and the next step. Has no
+ * stack trace.
  */
 public final class Refused extends Exception {
     private static final long serialVersionUID = 1L;
@@ -18,10 +18,9 @@ public final class Refused extends Exception {
     }
 
     /**
-     * The same for programs, too.
+     * Adds details for programs.
      *
-     * @param facts what they need to go on, by names in snake_case; metadata of
-     *     google.rpc.ErrorInfo
+     * @param facts the metadata of google.rpc.ErrorInfo, with names in snake_case
      */
     public Refused(Code code, String message, Map<String, String> facts) {
         super(message, null, false, false);

@@ -3,8 +3,8 @@ package io.carillon.api;
 import java.util.Comparator;
 
 /**
- * The order of topics and filters in pages: level by level, each by its characters as Unicode
- * numbers them. So what stands below a topic follows it directly.
+ * The order of topics and filters in pages: level by level, by Unicode code point. So a topic's
+ * children follow it directly.
  */
 public final class TopicOrder implements Comparator<String> {
     public static final TopicOrder INSTANCE = new TopicOrder();
@@ -27,7 +27,10 @@ public final class TopicOrder implements Comparator<String> {
         return Integer.compare(a.length(), b.length());
     }
 
-    /** No topic holds U+0000: a slash has its place. Surrogates stand for the highest numbers. */
+    /**
+     * A slash sorts as U+0000, which no topic contains. Surrogates sort last, like the code points
+     * that they encode.
+     */
     private static int place(char c) {
         if (c == '/') {
             return 0;

@@ -1,8 +1,8 @@
 /**
- * The admin API. {@link io.carillon.api.BrokerControl} is what it needs of a broker; {@code server}
- * serves it over gRPC, for the whole cluster at whatever node is asked; {@code cli} is {@code
- * carillonctl}. The messages are generated: {@code v1} is the API, {@code between} is what nodes
- * ask each other for it.
+ * The admin API. {@link io.carillon.api.BrokerControl} is what it needs from a broker. {@code
+ * server} serves it over gRPC, for the whole cluster from any node, and {@code cli} is {@code
+ * carillonctl}. The messages are generated: {@code v1} is the public API, and {@code between} has
+ * the requests between nodes.
  */
 @NullMarked
 package io.carillon.api;

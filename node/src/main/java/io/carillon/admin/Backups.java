@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies of the node's data, made one at a time while it runs. Each is a data directory, with a
- * note that it is a copy. Any thread.
+ * Online backups of the node's data, made one at a time. Each is a data directory with a marker
+ * file. Any thread.
  */
 public final class Backups {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.admin");
@@ -44,7 +44,7 @@ public final class Backups {
                     .reversed()
                     .thenComparing(StoredBackup::getName);
 
-    /** No way out of the folder, and nothing that is hard to type. */
+    /** Names cannot leave the directory, and are easy to type. */
     private static final Pattern FOLDER = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
 
     private final RocksStore store;
@@ -53,9 +53,9 @@ public final class Backups {
     private @Nullable Copy last;
 
     /**
-     * One that was begun.
+     * A backup in progress.
      *
-     * @param part where it is until it is whole
+     * @param part its directory until it is complete
      */
     private record Copy(Path target, Path part, CompletableFuture<Void> made) {}
 
@@ -76,7 +76,7 @@ public final class Backups {
         this.dir = dir.toAbsolutePath().normalize();
     }
 
-    /** Closes backups to other users of this host: earlier releases left them open. */
+    /** Makes backups private, because earlier releases left them readable by other users. */
     public static void closeToOthers(Path dir) {
         try (Stream<Path> folders = Files.exists(dir) ? Files.list(dir) : Stream.empty()) {
             for (Path copy : folders.filter(Backups::isCopy).toList()) {
@@ -89,12 +89,12 @@ public final class Backups {
         }
     }
 
-    /** True if nobody has gone on from what is in the data directory since it was copied. */
+    /** True if the data directory is a backup that no node has started from yet. */
     public static boolean isCopy(Path dataDir) {
         return Files.exists(dataDir.resolve(NOTE));
     }
 
-    /** A node goes on from that data directory: if it was a copy, it is none any more. */
+    /** A node starts from this data directory, so it no longer counts as a backup. */
     public static void adopt(Path dataDir) {
         try {
             if (isCopy(dataDir)) {
@@ -106,7 +106,7 @@ public final class Backups {
         }
     }
 
-    /** Begins a copy; it goes on by itself. */
+    /** Starts a backup in the background. */
     synchronized void begin(String folder) throws Refused {
         if (!FOLDER.matcher(folder).matches()) {
             throw new Refused(
@@ -146,7 +146,7 @@ public final class Backups {
     }
 
     private void make(Copy copy) throws IOException {
-        FileTree.delete(copy.part()); // of a process that ended meanwhile
+        FileTree.delete(copy.part()); // left by a process that ended during a backup
         try {
             store.copyTo(copy.part());
             write(copy.part().resolve(NOTE));
@@ -165,7 +165,7 @@ public final class Backups {
         }
     }
 
-    /** Those that are there, the newest first. */
+    /** The existing backups, newest first. */
     ListBackupsResponse list() throws Refused {
         List<StoredBackup> found = new ArrayList<>();
         try (Stream<Path> folders = Files.exists(dir) ? Files.list(dir) : Stream.empty()) {
@@ -209,7 +209,7 @@ public final class Backups {
                 .build();
     }
 
-    /** How far the copy is that was begun last. */
+    /** The progress of the most recent backup. */
     synchronized BackupProgress progress(String folder) throws Refused {
         Path target = dir.resolve(folder);
         Copy copy = last;

@@ -6,36 +6,36 @@ import io.carillon.api.between.ShardsDescription;
 import io.carillon.api.v1.MoveLeaderRequest;
 
 /**
- * This node among the others, as people see and steer it. Calls may block for some seconds. What
- * can't be done is refused, with the cause and the next step.
+ * Inspects and administers this node's role in the cluster. Calls may block for several seconds. A
+ * request that cannot be done is rejected with the cause and the next step.
  */
 public interface ClusterAdmin {
-    /** Adds what the node sees of its cluster, and its state if people have changed that. */
+    /** Adds the node's view of its cluster, and any state that an operator requested. */
     void describe(NodeDescription.Builder node) throws Refused;
 
     /** What the node knows of all shards, and its own replicas. */
     ShardsDescription shards() throws Refused;
 
     /**
-     * Hands on what the node leads, then sends its clients to others; goes on by itself.
+     * Starts handing over the node's leaderships, and then disconnecting its clients.
      *
-     * @param clientsPerSecond how many, from 1
+     * @param clientsPerSecond the rate of disconnects, at least 1
      */
     void drain(int clientsPerSecond) throws Refused;
 
     /** Undoes {@link #drain}. */
     void resume() throws Refused;
 
-    /** Hands a shard that this node leads to another one, and waits until that leads. */
+    /** Transfers the leadership of a shard to another node, and waits until that node leads. */
     void moveLeader(MoveLeaderRequest move) throws Refused;
 
     /**
-     * Has the node give up its replicas for good; goes on by itself.
+     * Starts decommissioning the node, which gives up its replicas permanently.
      *
-     * @param undo true to take it back
+     * @param undo true to cancel it
      */
     void retire(boolean undo) throws Refused;
 
-    /** Another node will never come back: its replicas are made anew. */
+    /** Declares another node permanently lost, so that its replicas are rebuilt. */
     void remove(String node) throws Refused;
 }

@@ -38,7 +38,7 @@ import java.util.concurrent.TimeoutException;
 
 /** The dead letters of the queues that this node leads. Calls block. */
 record DeadLetterAnswers(SinkQueues queues, Sinks sinks, Definitions<SinkConfig> definitions) {
-    /** Less than other nodes wait for this one. */
+    /** Shorter than the timeout of the requesting node. */
     private static final long SKIP_MILLIS = 3_500;
 
     public void register(Handlers handlers) {

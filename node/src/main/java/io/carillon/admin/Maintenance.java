@@ -21,10 +21,10 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * This node's own affairs.
+ * Maintenance requests for this node.
  *
- * @param configuration what is in force, as YAML, without secrets
- * @param certificates reads certificates anew, and says of each listener which it uses; may block
+ * @param configuration the effective configuration as YAML, without secrets
+ * @param certificates reloads certificates, and reports the one that each listener uses; may block
  */
 public record Maintenance(
         String node,

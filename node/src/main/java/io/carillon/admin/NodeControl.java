@@ -18,14 +18,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-/** Finds the node that is asked: this one, or another over the links. */
+/** Sends a request to this node, or to another one over the links. */
 public final class NodeControl implements BrokerControl {
     private final String self;
     private final Handlers handlers;
     private final OtherNodes others;
     private final Feeds feeds;
 
-    /** Answers other nodes, too, from now on. */
+    /** Also starts responding to other nodes. */
     public NodeControl(String self, Handlers handlers, OtherNodes others, Feeds feeds) {
         this.self = self;
         this.handlers = handlers;

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 /**
  * Describes this node.
  *
- * @param listeners where clients connect; none before they do
+ * @param listeners the open listeners; empty before they open
  */
 public record NodeFacts(
         String name,

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** The way to the cluster's other nodes, in bytes. */
+/** Sends encoded admin requests to the cluster's other nodes. */
 @AnyThread
 public interface OtherNodes {
-    /** There are none. */
+    /** For a standalone node. */
     OtherNodes NONE =
             new OtherNodes() {
                 @Override
@@ -26,12 +26,12 @@ public interface OtherNodes {
                 public void answer(Function<byte[], byte[]> answers) {}
             };
 
-    /** Their names, in reach or not. */
+    /** Their names, whether reachable or not. */
     List<String> names();
 
-    /** Asks one; fails while it is not in reach, and after the time. */
+    /** Sends a request. Fails if the node is unreachable, or after the timeout. */
     CompletableFuture<byte[]> ask(String node, byte[] question, long millis);
 
-    /** Answers what they ask; the function may block. Once. */
+    /** Sets the handler for their requests, which may block. Call once. */
     void answer(Function<byte[], byte[]> answers);
 }

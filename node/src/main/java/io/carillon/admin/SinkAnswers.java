@@ -128,7 +128,7 @@ public record SinkAnswers(
         return session.paused() ? queue.setState(Sink.State.PAUSED).clearSince() : queue;
     }
 
-    /** How many of the sink's queues are here. */
+    /** Responds with the number of the sink's queues on this node. */
     NodeAnswer pause(String name, boolean paused) throws Refused {
         if (!paused && sinks.isRehearsal()) {
             throw new Refused(Code.FAILED_PRECONDITION, Connectors.whyNotResumed("sink " + name));

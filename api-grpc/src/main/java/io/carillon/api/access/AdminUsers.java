@@ -11,14 +11,14 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Those who call with a user name and a password.
+ * The callers that log in with a user name and a password.
  *
- * @param roles by their names
+ * @param roles by user name
  */
 public record AdminUsers(Map<String, Role> roles, PasswordCheck passwords) {
     public static final AdminUsers NONE = new AdminUsers(Map.of(), (_, _, _) -> Optional.empty());
 
-    /** Knows the passwords, and holds off whoever guesses. May block. */
+    /** Verifies passwords, and rate-limits guessing. May block. */
     @FunctionalInterface
     public interface PasswordCheck {
         /**
@@ -36,7 +36,7 @@ public record AdminUsers(Map<String, Role> roles, PasswordCheck passwords) {
     }
 
     /**
-     * Who calls. Source: RFC 7617.
+     * Authenticates a caller. Source: RFC 7617.
      *
      * @param basic USER:PASSWORD in Base64
      */
@@ -47,7 +47,7 @@ public record AdminUsers(Map<String, Role> roles, PasswordCheck passwords) {
         } catch (IllegalArgumentException _) {
             parts = new String[0];
         }
-        // The password first, so that the time tells nobody who has a role.
+        // Verifies the password first, so that the timing does not reveal which users have a role.
         Optional<BooleanSupplier> verified =
                 parts.length == 2
                         ? passwords.verify(parts[0], parts[1].getBytes(UTF_8), from)

@@ -31,10 +31,10 @@ import org.slf4j.spi.LoggingEventBuilder;
  * outcome. Never logs payloads, correlation data or user properties.
  */
 public final class Audit {
-    /** A name of its own, by which its lines are found in a log of JSON. */
+    /** A separate logger name, by which audit lines are found in a JSON log. */
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.api.server.Audit");
 
-    /** Lines with it are not left out when there are many. */
+    /** Lines with this marker are not rate-limited. */
     private static final Marker AUDIT = MarkerFactory.getMarker("AUDIT");
 
     /** Not rate-limited either, but anyone can cause them: a stalled log drops these first. */
@@ -170,7 +170,7 @@ public final class Audit {
                 .log("{} is refused: {}", shorten(call), reason);
     }
 
-    /** The fields that are set, without what may be part of a payload. */
+    /** Describes the fields that are set, except those that may contain payloads. */
     static String describe(MessageOrBuilder request) {
         List<String> fields = new ArrayList<>();
         if (request instanceof PublishBatchRequest batch) {

@@ -5,11 +5,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes requests that reverse proxies, tunnels and content networks pass on, by the headers
- * that they add. Their clients are not on this host, wherever the connection comes from.
+ * Recognizes requests from reverse proxies, tunnels and CDNs by the headers that they add. Their
+ * clients are remote, even if the connection is local.
  */
 public final class ForwardingHeaders {
-    /** Those of RFC 7239 and RFC 9110, 7.6.3, and what products send beside them. */
+    /** The headers of RFC 7239 and RFC 9110, 7.6.3, and product-specific ones. */
     private static final Set<String> NAMES =
             Set.of(
                     "forwarded",
@@ -35,7 +35,7 @@ public final class ForwardingHeaders {
 
     private ForwardingHeaders() {}
 
-    /** The first of a request's headers that is one of them; null if there is none. */
+    /** The first forwarding header among these names, or null. */
     public static @Nullable String find(Iterable<String> names) {
         for (String name : names) {
             String plain = name.toLowerCase(Locale.ROOT);

@@ -11,14 +11,14 @@ import java.security.SecureRandom;
 import java.util.Base64;
 
 /**
- * A token for this host alone, in a file that only the user who runs the node can read: whoever can
- * read the node's data may also operate it. A new one for each start.
+ * A token for local calls, in a file that only the node's user can read: whoever can read the
+ * node's data may also operate it. Each start creates a new one.
  */
 public final class LocalToken {
-    /** The file's name: who looks for a token on a node's word takes no other. */
+    /** A client that follows a node's hint to a token file accepts only this name. */
     public static final String FILE_NAME = "admin.token";
 
-    /** The form of the token, likewise. */
+    /** Likewise, it accepts only this format. */
     public static final String FORM = "carillon-local-[A-Za-z0-9_-]{43}";
 
     private static final int RANDOM_BYTES = 32;
@@ -33,7 +33,7 @@ public final class LocalToken {
         this.token = token;
     }
 
-    /** Makes a token and writes it into the folder. */
+    /** Creates a token and writes it into the directory. */
     public static LocalToken write(Path folder) throws IOException {
         byte[] random = new byte[RANDOM_BYTES];
         new SecureRandom().nextBytes(random);

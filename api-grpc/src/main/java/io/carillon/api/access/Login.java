@@ -20,11 +20,10 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds who calls: by a bearer token, a password, or the certificate of the connection. Any thread;
- * may block.
+ * Authenticates callers by bearer token, password or client certificate. Any thread; may block.
  *
  * @param local the token for calls from this host
- * @param certificates the roles of client certificates by the common name of their subject
+ * @param certificates the roles of client certificates, by the common name of their subject
  */
 public record Login(
         LocalToken local,
@@ -36,8 +35,8 @@ public record Login(
         TrustedProxies proxies,
         Optional<IdentityProvider> provider) {
     /**
-     * Finds the user of this host whose program calls; given by callers that have no means to read
-     * a token by themselves.
+     * Finds the local user who owns the calling process. Provided for callers that cannot read the
+     * token file themselves.
      */
     public static final Attributes.Key<Supplier<OptionalInt>> PEER_USER =
             Attributes.Key.create("peer-user");
@@ -61,10 +60,10 @@ public record Login(
     }
 
     /**
-     * Who calls.
+     * Authenticates a call.
      *
-     * @param connection what gRPC knows of it
-     * @throws Refused if nobody is known by what the call shows (UNAUTHENTICATED)
+     * @param connection the gRPC attributes of its connection
+     * @throws Refused UNAUTHENTICATED if its credentials identify nobody
      */
     public Caller find(Metadata headers, Attributes connection) throws Refused {
         SocketAddress remote = connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
@@ -138,7 +137,7 @@ public record Login(
         return settings;
     }
 
-    /** True for a call from this host, and not for one that a proxy here passes on. */
+    /** True for a call from this host, unless a local proxy forwarded it. */
     public static boolean isThisHost(@Nullable SocketAddress remote, Metadata headers) {
         return remote instanceof InetSocketAddress inet
                 && inet.getAddress() != null
@@ -147,8 +146,8 @@ public record Login(
     }
 
     /**
-     * The user who owns the local token need not show it. Not once there are other log-ins: then a
-     * proxy of the same user may stand before the node.
+     * The owner of the local token need not send it, unless other logins are configured. In that
+     * case a proxy of the same user might be in front of the node.
      */
     private Optional<Caller> asOwner(Attributes connection, String address) {
         Supplier<OptionalInt> peer = connection.get(PEER_USER);
@@ -226,7 +225,7 @@ public record Login(
                                 + "; use an API token, or one whose digest is in the node's file admin.tokens");
     }
 
-    /** An address as the log has it. */
+    /** Formats an address for the log. */
     public static String text(@Nullable SocketAddress remote) {
         return remote instanceof InetSocketAddress inet && inet.getAddress() != null
                 ? inet.getAddress().getHostAddress() + ":" + inet.getPort()

@@ -12,9 +12,9 @@ public enum Role {
     PUBLISH("publish"),
     /** May only query streams, under a user's ACL. Only API tokens have it. */
     REPLAY("replay"),
-    /** Looks at everything but payloads. */
+    /** Reads everything except payloads. */
     READ("read"),
-    /** Changes how the cluster runs, and loses nothing by it. */
+    /** Changes how the cluster runs, without losing data. */
     OPERATE("operate"),
     /** Deletes, publishes and reads payloads. */
     ADMIN("admin");
@@ -25,7 +25,7 @@ public enum Role {
         this.word = word;
     }
 
-    /** The role of a word, as it stands in files of tokens and in the configuration. */
+    /** Parses a role's name in token files and the configuration. */
     public static Optional<Role> of(String word) {
         return Arrays.stream(values())
                 .filter(role -> !role.isBoundToUser() && role.word.equals(word))
@@ -37,7 +37,7 @@ public enum Role {
         return this == PUBLISH || this == REPLAY;
     }
 
-    /** True if who has this role may do what the other may. */
+    /** True if this role has all rights of the other. */
     public boolean includes(Role other) {
         return compareTo(other) >= 0;
     }

@@ -11,8 +11,8 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * Finds the users who own sockets of this host, in the tables that Linux shows everybody. Source:
- * proc(5), {@code /proc/net/tcp}.
+ * Finds the owners of local sockets in Linux's public socket tables. Source: proc(5), {@code
+ * /proc/net/tcp}.
  */
 public final class SocketTable {
     private static final List<Path> TABLES =
@@ -20,7 +20,7 @@ public final class SocketTable {
 
     private static final int USER = 7;
 
-    /** A socket that its program has closed is shown as root's. */
+    /** A socket that its process has closed is listed as root's. */
     private static final String ESTABLISHED = " 01 ";
 
     private static final byte[] MAPPED = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1};
@@ -28,9 +28,9 @@ public final class SocketTable {
     private SocketTable() {}
 
     /**
-     * The id of the user who has one end of a connection; empty if that is not on this host.
+     * The ID of the user who owns one end of a connection; empty if that end is not local.
      *
-     * @throws IOException if this is no Linux
+     * @throws IOException if this is not Linux
      */
     public static OptionalInt userOf(InetSocketAddress end, InetSocketAddress other)
             throws IOException {
@@ -54,9 +54,9 @@ public final class SocketTable {
     }
 
     /**
-     * An address as it stands there, in words of four bytes.
+     * Formats an address as in the tables, in words of four bytes.
      *
-     * @param mapped whether one of IPv4 is to have the form that it has at a socket for IPv6
+     * @param mapped whether to format an IPv4 address as IPv4-mapped IPv6
      */
     private static String text(InetSocketAddress socket, boolean mapped) {
         byte[] address = socket.getAddress().getAddress();

@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The tokens that operators hand out. Each line of the file has a name, a role and the SHA-256 of
- * the token in hexadecimal digits; {@code #} begins a comment. The file is read again when it has
- * changed; one with an error changes nothing. Any thread.
+ * A file of admin tokens. Each line has a name, a role and the token's SHA-256 in hexadecimal;
+ * {@code #} begins a comment. The file is reloaded when it changes, unless it is invalid. Any
+ * thread.
  */
 public final class TokenFile {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.api.access");
@@ -46,9 +46,9 @@ public final class TokenFile {
     private Read latest;
 
     /**
-     * Reads the file.
+     * Loads the file.
      *
-     * @throws IOException if it can't be read, or has an error: the message names its line
+     * @throws IOException if it is unreadable or invalid; the message names the line
      */
     public TokenFile(Path file) throws IOException {
         this.file = file;
@@ -63,7 +63,7 @@ public final class TokenFile {
         return current().values().stream().anyMatch(holder -> holder.name().equals(name));
     }
 
-    /** The digest that stands for a token in the file. */
+    /** The digest that represents a token in the file. */
     public static String sha256(String token) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
@@ -113,9 +113,9 @@ public final class TokenFile {
     }
 
     /**
-     * Who has a token, by its digest in lower case.
+     * The token holders by lowercase digest.
      *
-     * @throws IOException if a line has an error: the message names it
+     * @throws IOException if a line is invalid; the message names it
      */
     static Map<String, Holder> parse(Path file, List<String> lines) throws IOException {
         Map<String, Holder> holders = new HashMap<>();

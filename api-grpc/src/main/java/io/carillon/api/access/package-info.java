@@ -1,6 +1,7 @@
 /**
- * Who may do what at the admin API: {@link io.carillon.api.access.Login} finds who calls, {@link
- * io.carillon.api.access.Permissions} says which role a call needs.
+ * Authentication and authorization for the admin API. {@link io.carillon.api.access.Login}
+ * identifies the caller, and {@link io.carillon.api.access.Permissions} defines the role that each
+ * call needs.
  */
 @NullMarked
 package io.carillon.api.access;

@@ -9,12 +9,14 @@ import org.jspecify.annotations.Nullable;
 public final class FilterSets {
     private FilterSets() {}
 
-    /** True if the first matches each topic that the second does; a topic is a filter, too. */
+    /**
+     * True if the first filter matches every topic that the second does. A topic is also a filter.
+     */
     public static boolean covers(String wide, String narrow) {
         return narrow.equals(intersection(wide, narrow));
     }
 
-    /** The filter of the topics that both match for sure; null if there are none. */
+    /** A filter for topics that both certainly match; null if there are none. */
     public static @Nullable String intersection(String one, String other) {
         if (isReserved(one) != isReserved(other)) {
             return null;

@@ -17,24 +17,24 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Writes what a call answers: as JSON, or as server-sent events. */
+/** Writes a call's responses as JSON or as server-sent events. */
 final class Answers {
     private static final JsonFormat.Printer PRINTER =
             JsonFormat.printer()
                     .alwaysPrintFieldsWithNoPresence()
                     .omittingInsignificantWhitespace();
 
-    /** How soon a caller is missed that has closed its connection. */
+    /** How soon a closed connection is detected. */
     private static final long LOOK_MILLIS = 1_000;
 
-    /** Proxies end connections that are silent for a minute. */
+    /** Proxies close connections that are idle for a minute. */
     private static final int LOOKS_PER_HEARTBEAT = 15;
 
     private Answers() {}
 
     static void write(Route route, Message request, LocalCall call, Exchange exchange)
             throws IOException, Problem {
-        // Until the first answer a failure can still be the status.
+        // Until the first response, a failure can still set the HTTP status.
         Optional<Message> first = Optional.empty();
         while (first.isEmpty() && !call.isOver()) {
             first = next(call, exchange);

@@ -20,9 +20,9 @@ import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** The files that the build has made: those of the console, and the OpenAPI document. */
+/** Serves the built files of the console, and the OpenAPI document. */
 final class ConsoleFiles {
-    /** For work on the console: a folder whose files are served in place of the built ones. */
+    /** For console development: a directory to serve instead of the built files. */
     private static final String LIVE_FOLDER = "carillon.console";
 
     private static final Pattern PATH =

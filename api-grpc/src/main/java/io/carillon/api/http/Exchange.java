@@ -20,11 +20,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** One request and its answer. Blocks; on the thread of its connection. */
+/** One HTTP request and its response. Blocks; on the thread of its connection. */
 final class Exchange {
     private static final long BODY_SECONDS = 30;
 
-    /** For a body that nobody wants: its sender reads the answer only once it is rid of it. */
+    /**
+     * An unwanted body is read anyway, because its sender reads the response only after sending it.
+     */
     private static final long DISCARD_SECONDS = 2;
 
     private final HttpConnection connection;
@@ -55,7 +57,7 @@ final class Exchange {
         return caller;
     }
 
-    /** The most that the body can have, if it keeps to the limit. */
+    /** The maximum size of the body, if it is within the limit. */
     int bodyBytes(int max) throws Problem {
         String coding =
                 String.join(",", request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING));
@@ -96,7 +98,7 @@ final class Exchange {
     }
 
     void answer(FullHttpResponse response) throws IOException {
-        // Whether such a body still comes is up to its sender.
+        // After Expect: 100-continue, the sender may or may not send the body.
         keepAlive &= bodyRead || !HttpUtil.is100ContinueExpected(request);
         HttpUtil.setKeepAlive(response.headers(), request.protocolVersion(), keepAlive);
         connection.send(response);
@@ -125,7 +127,7 @@ final class Exchange {
         connection.send(LastHttpContent.EMPTY_LAST_CONTENT);
     }
 
-    /** After the answer: true if another request may follow. */
+    /** Call after the response. Returns true if the connection can take another request. */
     boolean finish() throws IOException {
         long deadline = HttpConnection.deadlineIn(DISCARD_SECONDS);
         while (!bodyRead) {

@@ -43,7 +43,7 @@ final class HttpApi {
     /** The protobuf package whose services are served. */
     static final String PACKAGE = "carillon.admin.v1.";
 
-    /** Room for all bodies that are read at once, or for one if that may be larger. */
+    /** The budget for all bodies that are read at once, or for a single larger one. */
     private static final int BODIES_BYTES = 16 << 20;
 
     private final int bodyBytesMax;
@@ -178,7 +178,7 @@ final class HttpApi {
         }
     }
 
-    /** The headers that {@link Login} looks at. */
+    /** The headers that {@link Login} reads. */
     private static Metadata credentials(HttpHeaders headers) {
         Metadata metadata = new Metadata();
         String authorization = headers.get(HttpHeaderNames.AUTHORIZATION);

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection, served by a virtual thread of its own. The socket is read only when that thread
- * waits for more, so nobody's body is in memory before it is known who sends it.
+ * One connection, served by its own virtual thread. The socket is read only on demand, so no body
+ * is buffered before its sender is authenticated.
  */
 final class HttpConnection extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.api.server");
@@ -39,7 +39,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         void serve(Exchange exchange) throws IOException;
     }
 
-    /** What the event loop hands over. */
+    /** What the event loop passes to the thread. */
     sealed interface Input {}
 
     record Head(HttpRequest request) implements Input {}
@@ -128,9 +128,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Waits for what comes next.
+     * Waits for the next input.
      *
-     * @throws IOException if nothing does in time, or any more
+     * @throws IOException on a timeout, or if the connection has closed
      */
     Input next(long deadlineNanos) throws IOException {
         readIfIdle();
@@ -146,7 +146,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Only a socket that is read is seen to be closed. */
+    /** A close is detected only while the socket is being read. */
     boolean isOpen() {
         readIfIdle();
         return channel.isActive();
@@ -158,7 +158,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Returns once the socket has taken it. */
+    /** Returns once it is written to the socket. */
     void send(HttpObject part) throws IOException {
         ChannelFuture written = channel.writeAndFlush(part);
         if (!written.awaitUninterruptibly(PATIENCE_SECONDS, TimeUnit.SECONDS)
@@ -176,7 +176,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
                 .map(handler -> handler.engine().getSession());
     }
 
-    /** The user of this host whose program is at the other end. */
+    /** The local user who owns the other end. */
     OptionalInt peerUser() {
         if (peerUser.isEmpty()) {
             try {

@@ -78,7 +78,7 @@ public final class HttpListener implements AutoCloseable {
         return new HttpListener(socket, tls.isPresent());
     }
 
-    /** Where a browser finds the console. */
+    /** The URL of the console. */
     public String url() {
         InetSocketAddress address = (InetSocketAddress) socket.localAddress();
         return (secure ? "https://" : "http://") + NetUtil.toSocketAddressString(address);

@@ -4,10 +4,10 @@ import io.carillon.api.access.TrustedProxies;
 import java.net.InetSocketAddress;
 
 /**
- * The listener for HTTP.
+ * The settings of the HTTP listener.
  *
- * @param orFreePort whether any port will do if that one is taken
- * @param requestRate the most calls a second from one address
+ * @param orFreePort whether to use any free port if that one is taken
+ * @param requestRate the limit of calls per second from one address
  */
 public record HttpSettings(
         InetSocketAddress bind,

@@ -18,14 +18,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of a gRPC service without a gRPC connection, so that both ways in share services, log-ins,
- * roles and the audit log. The service answers on any thread; all else is for the caller's.
+ * Calls a gRPC service without a gRPC connection, so that HTTP and gRPC share services, logins,
+ * roles and the audit log. The service responds on any thread; everything else runs on the
+ * caller's.
  */
 final class LocalCall extends ServerCall<Message, Message> implements AutoCloseable {
-    /** With that much unread, the service waits or drops as it does for a slow caller of gRPC. */
+    /** With this much unread, the service waits or drops messages, as for a slow gRPC caller. */
     private static final int UNREAD_BYTES_MAX = 256 << 10;
 
-    /** What an answer takes beside its fields. */
+    /** The overhead of a response, beside its fields. */
     private static final int ANSWER_BYTES = 256;
 
     private record End(Status status, Metadata trailers) {}
@@ -47,12 +48,13 @@ final class LocalCall extends ServerCall<Message, Message> implements AutoClosea
     /**
      * Begins a call.
      *
-     * @throws Problem if nobody knows the caller
+     * @throws Problem if the caller is not authenticated
      */
     static LocalCall begin(
             ServerMethodDefinition<?, ?> definition, Metadata headers, Attributes connection)
             throws Problem {
-        @SuppressWarnings("unchecked") // all requests and answers of the admin API are of protobuf
+        @SuppressWarnings(
+                "unchecked") // all requests and responses of the admin API are protobuf messages
         ServerMethodDefinition<Message, Message> method =
                 (ServerMethodDefinition<Message, Message>) definition;
         LocalCall call = new LocalCall(method.getMethodDescriptor(), connection);
@@ -71,13 +73,13 @@ final class LocalCall extends ServerCall<Message, Message> implements AutoClosea
         return !method.getType().serverSendsOneMessage();
     }
 
-    /** Returns once a call with one answer has it. */
+    /** Sends the request. A unary call has its response when this returns. */
     void ask(Message request) {
         service.onMessage(request);
         service.onHalfClose();
     }
 
-    /** The next answer; empty if none comes in that time, or if it {@link #isOver}. */
+    /** The next response; empty after the timeout, or if the call {@link #isOver}. */
     Optional<Message> next(long millis) throws Problem, InterruptedIOException {
         Object next;
         try {
@@ -113,7 +115,7 @@ final class LocalCall extends ServerCall<Message, Message> implements AutoClosea
         return ANSWER_BYTES + answer.getSerializedSize();
     }
 
-    /** Ends what the service still does. */
+    /** Cancels the call if it is still running. */
     @Override
     public void close() {
         if (end == null) {
@@ -158,8 +160,8 @@ final class LocalCall extends ServerCall<Message, Message> implements AutoClosea
     }
 
     @Override
-    public void request(int requests) {} // the one request comes unasked
+    public void request(int requests) {} // the single request is delivered without demand
 
     @Override
-    public void sendHeaders(Metadata headers) {} // the services have none
+    public void sendHeaders(Metadata headers) {} // the services send no headers
 }

@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Writes the OpenAPI document of all routes. Run by the build, which has the comments of the
- * protobuf files.
+ * Writes the OpenAPI document for all routes. The build runs it, because only the build has the
+ * protobuf comments.
  */
 public final class OpenApi {
     private final Schemas schemas;
@@ -38,10 +38,10 @@ public final class OpenApi {
     }
 
     /**
-     * Writes it.
+     * Writes the document.
      *
-     * @param words protoc's descriptors with their source, the release's version, and the file to
-     *     write
+     * @param words protoc's descriptors with source information, the release's version, and the
+     *     output file
      */
     public static void main(String[] words) throws IOException, DescriptorValidationException {
         ExtensionRegistry options = ExtensionRegistry.newInstance();

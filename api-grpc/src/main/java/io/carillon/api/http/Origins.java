@@ -5,7 +5,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.regex.Pattern;
 
-/** Tells what a browser sends for the console from what it sends for other sites' pages. */
+/** Distinguishes a browser's requests for the console from those for other sites. */
 final class Origins {
     private static final Pattern LOOPBACK =
             Pattern.compile(
@@ -14,8 +14,8 @@ final class Origins {
     private Origins() {}
 
     /**
-     * Refuses a page of another origin. Programs send neither of the headers. Source: Fetch
-     * Metadata Request Headers, W3C.
+     * Rejects cross-origin requests. Programs send neither header. Source: Fetch Metadata Request
+     * Headers, W3C.
      */
     static void check(HttpHeaders headers) throws Problem {
         String site = headers.get("sec-fetch-site");
@@ -34,8 +34,8 @@ final class Origins {
     }
 
     /**
-     * False for a site that has its own name resolve to this host: that is the same origin to a
-     * browser.
+     * False for DNS rebinding, where a foreign name resolves to this host and so counts as the same
+     * origin.
      */
     static boolean namesThisHost(HttpHeaders headers) {
         return LOOPBACK.matcher(headers.get(HttpHeaderNames.HOST, "")).matches();

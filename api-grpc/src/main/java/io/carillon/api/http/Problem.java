@@ -24,7 +24,7 @@ final class Problem extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    /** Messages of parsers may quote a whole body. */
+    /** A parser's message may quote a whole body. */
     private static final int DETAIL_LENGTH_MAX = 1_000;
 
     private final int status;
@@ -56,7 +56,7 @@ final class Problem extends Exception {
         }
     }
 
-    /** That of a call which has failed. */
+    /** Converts the status of a failed call. */
     static Problem of(Status status, Metadata trailers) {
         Problem problem = new Problem(status.getCode(), String.valueOf(status.getDescription()));
         problem.fromService = true;
@@ -113,7 +113,7 @@ final class Problem extends Exception {
         };
     }
 
-    /** On one line. */
+    /** The JSON, on one line. */
     String json() {
         JsonObject json = new JsonObject();
         json.addProperty("title", HttpResponseStatus.valueOf(status).reasonPhrase());

@@ -6,12 +6,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What query and headers say of a message whose payload is the body. The query wins. */
+/**
+ * Reads a message's attributes from the query and headers, when the body is the payload. The query
+ * wins.
+ */
 final class PublishParameters {
     /** May come several times, each as NAME=VALUE. */
     static final String PROPERTY = "property";
 
-    /** The header for each parameter of the query. */
+    /** The header that corresponds to each query parameter. */
     static final Map<String, String> HEADERS =
             new TreeMap<>(
                     Map.of(
@@ -30,7 +33,7 @@ final class PublishParameters {
                             PROPERTY,
                             "Mqtt-Property"));
 
-    /** What curl says of any body. */
+    /** The type that curl sends by default for any body. */
     private static final String NO_TYPE = "application/x-www-form-urlencoded";
 
     private PublishParameters() {}

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Makes the request of a call from that of HTTP. */
+/** Converts an HTTP request into the request of a gRPC call. */
 final class Requests {
     private static final JsonFormat.Parser PARSER = JsonFormat.parser();
 
@@ -36,9 +36,9 @@ final class Requests {
     private Requests() {}
 
     /**
-     * Fills the request as the route says.
+     * Fills the request according to the route.
      *
-     * @throws Problem with what is wrong, and how it would be right
+     * @throws Problem with the error and its fix
      */
     static Message read(
             Route route, Url url, HttpHeaders headers, byte[] body, Message.Builder request)

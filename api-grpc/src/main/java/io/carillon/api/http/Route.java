@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 record Route(HttpMethod verb, String path, String call, Form form, String bodyField) {
     static final String PREFIX = "/api/v1/";
 
-    /** How request and answer are written. */
+    /** How the request and response are encoded. */
     enum Form {
         /** The body is the call's request. */
         BODY,
@@ -29,7 +29,7 @@ record Route(HttpMethod verb, String path, String call, Form form, String bodyFi
         FIELD,
         /** The body is the payload; query and headers have the rest. */
         PUBLISH,
-        /** The answer is the one retained message of a topic. */
+        /** The response is the retained message of a topic. */
         GET_RETAINED,
         /** An empty retained message is published. */
         DELETE_RETAINED
@@ -39,7 +39,7 @@ record Route(HttpMethod verb, String path, String call, Form form, String bodyFi
         this(verb, path, call, form, "");
     }
 
-    /** The plain routes, and one for each of the calls. */
+    /** The REST-style routes, and one route for each gRPC call. */
     static List<Route> all(Collection<String> calls) {
         return Stream.concat(
                         PlainRoutes.ALL.stream(),
@@ -47,7 +47,7 @@ record Route(HttpMethod verb, String path, String call, Form form, String bodyFi
                 .toList();
     }
 
-    /** The field that the path gives, if any. */
+    /** The field that the path sets, if any. */
     Optional<String> field() {
         int brace = path.indexOf('{');
         return brace < 0
@@ -56,9 +56,9 @@ record Route(HttpMethod verb, String path, String call, Form form, String bodyFi
     }
 
     /**
-     * Whether a request's path is of this route.
+     * Whether a path belongs to this route.
      *
-     * @param asked as it was sent
+     * @param asked the path as it was sent
      */
     boolean matches(String asked) {
         return field().isEmpty()
@@ -82,7 +82,7 @@ record Route(HttpMethod verb, String path, String call, Form form, String bodyFi
         return field().isEmpty() ? "" : path.substring(path.indexOf('}') + 1);
     }
 
-    /** The beginning of all its paths. */
+    /** The common prefix of its paths. */
     String fixed() {
         return PREFIX + (field().isEmpty() ? path : path.substring(0, path.indexOf('{')));
     }

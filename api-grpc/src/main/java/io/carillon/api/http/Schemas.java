@@ -26,9 +26,9 @@ final class Schemas {
     private final Map<String, Object> named = new HashMap<>();
 
     /**
-     * Reads the files.
+     * Reads the descriptors.
      *
-     * @param files each behind those that it imports
+     * @param files each after those that it imports
      */
     Schemas(FileDescriptorSet files) throws DescriptorValidationException {
         Map<String, FileDescriptor> read = new HashMap<>();
@@ -65,7 +65,7 @@ final class Schemas {
         return calls;
     }
 
-    /** The schemas of all messages that were referred to. */
+    /** The schemas of all referenced messages. */
     Map<String, Object> named() {
         return named;
     }
@@ -74,7 +74,7 @@ final class Schemas {
         return comments.getOrDefault(thing.getFile().getName() + path(thing), "");
     }
 
-    /** Where it stands in its file. Source: SourceCodeInfo in descriptor.proto. */
+    /** Its path within its file. Source: SourceCodeInfo in descriptor.proto. */
     private static List<Integer> path(GenericDescriptor thing) {
         return switch (thing) {
             case MethodDescriptor call ->

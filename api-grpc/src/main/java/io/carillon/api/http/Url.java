@@ -40,7 +40,7 @@ record Url(String path, List<Map.Entry<String, String>> query, List<String> blan
     /**
      * Undoes percent-encoding.
      *
-     * @param sent a character for each byte
+     * @param sent one character per byte
      */
     static String decode(String sent) throws Problem {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -63,9 +63,9 @@ record Url(String path, List<Map.Entry<String, String>> query, List<String> blan
     }
 
     /**
-     * Text of bytes.
+     * Decodes UTF-8.
      *
-     * @param what they are, for the error
+     * @param what names the bytes in the error
      */
     static String utf8(byte[] bytes, String what) throws Problem {
         try {

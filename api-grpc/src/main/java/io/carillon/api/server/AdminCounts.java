@@ -3,10 +3,10 @@ package io.carillon.api.server;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Calls that were refused. Each only ever grows; any thread.
+ * Counts rejected calls. Any thread.
  *
- * @param unknown of callers whom nobody knows
- * @param notAllowed of callers whose role does not cover them
+ * @param unknown unauthenticated calls
+ * @param notAllowed calls that the caller's role does not permit
  */
 public record AdminCounts(LongAdder unknown, LongAdder notAllowed) {
 

@@ -26,30 +26,30 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The server of a node's admin API, for gRPC and for HTTP. One thread has its connections; calls
- * run on virtual threads of their own. Any thread.
+ * A node's admin API server, for gRPC and HTTP. One thread handles the connections, and each call
+ * runs on its own virtual thread. Any thread.
  */
 public final class AdminServer implements AutoCloseable {
     private static final long STOP_SECONDS_MAX = 2;
     private static final int REQUEST_BYTES_MAX = 16 << 20;
     private static final int HEADER_BYTES_MAX = 16 << 10;
 
-    /** How soon a caller is missed that vanished in the middle of a stream. */
+    /** How soon a caller that vanished during a stream is detected. */
     private static final long KEEP_ALIVE_SECONDS = 30;
 
-    /** The most often that a caller may ask whether the node is still there. */
+    /** The shortest permitted interval between a caller's keepalive pings. */
     private static final long CALLER_KEEP_ALIVE_SECONDS = 10;
 
-    /** The longest time until a connection takes calls, TLS included. */
+    /** The timeout for a connection's handshake, including TLS. */
     private static final long HANDSHAKE_SECONDS = 10;
 
-    /** Connections without a call end after that; callers open them again by themselves. */
+    /** Idle connections are closed after this time. Callers reconnect automatically. */
     private static final long IDLE_SECONDS = 60;
 
-    /** Further calls of a connection wait. Source: RFC 9113, 6.5.2, on the least that is good. */
+    /** Further calls on a connection wait. Source: the minimum that RFC 9113, 6.5.2 recommends. */
     private static final int CALLS_PER_CONNECTION = 100;
 
-    /** What a connection may send before it is read: a stranger, too, takes that much memory. */
+    /** The flow-control window. Even an unauthenticated connection can occupy this much memory. */
     private static final int FLOW_CONTROL_BYTES = 256 << 10;
 
     private final Server server;
@@ -72,11 +72,11 @@ public final class AdminServer implements AutoCloseable {
     }
 
     /**
-     * Binds the address and serves.
+     * Binds the address and starts serving.
      *
-     * @param entrance stands at the listening socket, where it sees each connection; an event tells
-     *     it the address of whoever has shown who it is
-     * @throws IOException if the address can't be bound or a file can't be used
+     * @param entrance a handler on the listening socket. It sees each connection, and gets an event
+     *     with the address of each authenticated caller
+     * @throws IOException if the address cannot be bound or a file is unusable
      */
     public static AdminServer start(
             AdminSettings settings,
@@ -133,10 +133,10 @@ public final class AdminServer implements AutoCloseable {
     }
 
     /**
-     * Serves the same as JSON, and the console.
+     * Also serves the API as JSON, and the console.
      *
-     * @param entrance as for {@link #start}, and another one
-     * @throws IOException if the address can't be bound
+     * @param entrance as for {@link #start}, but a separate instance
+     * @throws IOException if the address cannot be bound
      */
     public HttpListener serveHttp(HttpSettings settings, ChannelHandler entrance)
             throws IOException {
@@ -176,12 +176,12 @@ public final class AdminServer implements AutoCloseable {
         services.login().tokens().ifPresent(TokenFile::reload);
     }
 
-    /** Where it is bound. */
+    /** The bound address. */
     public InetSocketAddress address() {
         return (InetSocketAddress) server.getListenSockets().getFirst();
     }
 
-    /** Takes no new calls, gives those under way two seconds, and ends them. Blocks. */
+    /** Rejects new calls, and cancels running ones after two seconds. Blocks. */
     @Override
     public void close() {
         server.shutdown();

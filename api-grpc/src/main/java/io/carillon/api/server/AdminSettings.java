@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The address of the admin API, and its callers.
+ * The address and callers of the admin API.
  *
- * @param localToken the folder for the token of callers on this host
- * @param tokens the file of tokens that operators hand out
- * @param certificates roles of client certificates by the common name of their subject
+ * @param localToken the directory for the local token
+ * @param tokens the file of admin tokens
+ * @param certificates the roles of client certificates, by the common name of their subject
  */
 public record AdminSettings(
         InetSocketAddress bind,
@@ -31,10 +31,9 @@ public record AdminSettings(
         TrustedProxies proxies,
         Optional<IdentityProvider> provider) {
     /**
-     * Files in PEM.
+     * PEM files.
      *
-     * @param clientCa the authorities that sign clients' certificates; without them none is asked
-     *     for
+     * @param clientCa the CAs of client certificates; without it, none is requested
      */
     public record Tls(
             Path certificate,

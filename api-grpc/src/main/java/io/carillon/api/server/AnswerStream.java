@@ -8,9 +8,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the answers of a call that has many, at the pace of its caller. Any thread.
+ * Sends the responses of a streaming call, with backpressure from the caller. Any thread.
  *
- * @param <T> the answer
+ * @param <T> the response
  */
 public final class AnswerStream<T> {
     private final ServerCallStreamObserver<T> call;
@@ -26,9 +26,10 @@ public final class AnswerStream<T> {
     }
 
     /**
-     * Sends an answer; waits while the caller is slow.
+     * Sends a response, and waits while the caller is slow.
      *
-     * @throws InterruptedException on the thread of {@link Reply.Many}, when the caller is gone
+     * @throws InterruptedException on the thread of {@link Reply.Many}, when the caller has
+     *     disconnected
      */
     public void send(T answer) throws InterruptedException {
         lock.lockInterruptibly();
@@ -48,7 +49,7 @@ public final class AnswerStream<T> {
         }
     }
 
-    /** Sends an answer unless the caller is slow or gone: false then. Never waits for it. */
+    /** Sends a response without waiting; false if the caller is slow or has disconnected. */
     boolean offer(T answer) {
         lock.lock();
         try {

@@ -30,7 +30,7 @@ final class AuditedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
         }
     }
 
-    /** Writes the line, once. */
+    /** Writes the audit line, once. */
     void ended(Status status) {
         MessageOrBuilder request = unwritten.getAndSet(null);
         boolean refused =

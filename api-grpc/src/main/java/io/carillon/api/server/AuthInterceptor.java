@@ -29,11 +29,11 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * Lets calls in whose callers have the role for them. Health is for everybody, and the description
- * of the API for everybody on this host and for any role.
+ * Admits calls whose callers have the required role. Health checks are public. Reflection is open
+ * to local callers and to any role.
  */
 final class AuthInterceptor implements ServerInterceptor {
-    /** Who calls, for the method that is called. */
+    /** The caller of the current call. */
     static final Context.Key<Caller> CALLER = Context.key("caller");
 
     /** The header of the current call; empty if it has none. */
@@ -49,9 +49,7 @@ final class AuthInterceptor implements ServerInterceptor {
     private final List<MethodDescriptor<?, ?>> methods;
     private final Consumer<SocketAddress> known;
 
-    /**
-     * @param known told the address of each caller that has shown who it is
-     */
+    /** Creates the interceptor; {@code known} gets the address of each authenticated caller. */
     AuthInterceptor(
             Login login,
             LoginSessions sessions,
@@ -148,7 +146,10 @@ final class AuthInterceptor implements ServerInterceptor {
         call.close(error.getStatus(), trailers == null ? new Metadata() : trailers);
     }
 
-    /** Looks at each request before its method does: what it asks for decides on the role. */
+    /**
+     * Inspects each request before its method runs, because the required role depends on its
+     * content.
+     */
     private final class Requests<Q, A> extends SimpleForwardingServerCallListener<Q> {
         private final AuditedCall<Q, A> call;
         private final String authorization;

@@ -11,7 +11,10 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Bridges to other brokers. Each node tells of all; the one that runs a bridge knows best. */
+/**
+ * The bridge service. Every node reports every bridge, and the report of the node that runs it
+ * wins.
+ */
 final class BridgeApi extends BridgeServiceImplBase {
     private final NodeFanOut nodes;
 

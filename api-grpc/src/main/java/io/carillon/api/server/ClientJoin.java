@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Clients put together from what each node knows of them. */
+/** Merges what each node knows about clients. */
 final class ClientJoin {
     private static final Comparator<Connection> BY_AGE =
             Comparator.comparing(
@@ -25,7 +25,7 @@ final class ClientJoin {
         clients.merge(part.getClientId(), part, ClientJoin::join);
     }
 
-    /** By their ids; those of whom there is more than an id. */
+    /** The clients that have a connection or a session, sorted by ID. */
     List<Client> all() {
         return clients.values().stream()
                 .filter(each -> each.hasConnection() || each.hasSession())
@@ -35,7 +35,7 @@ final class ClientJoin {
 
     private static Client join(Client a, Client b) {
         Client.Builder joined = a.toBuilder().mergeFrom(b);
-        if (a.hasConnection() && b.hasConnection()) { // it moves from one node to another
+        if (a.hasConnection() && b.hasConnection()) { // it is moving between nodes
             Connection former = a.getConnection();
             Connection other = b.getConnection();
             joined.setConnection(BY_AGE.compare(former, other) > 0 ? former : other);
@@ -43,7 +43,7 @@ final class ClientJoin {
         return joined.build();
     }
 
-    /** Whether a client is one of those that a caller wants, but for its id. */
+    /** Whether a client matches the request's conditions other than its ID. */
     static boolean isWanted(Client client, ListClientsRequest wanted, ConnectionFilter filter) {
         Connection connection = client.getConnection();
         String user =

@@ -8,12 +8,12 @@ import io.carillon.api.between.NodeQuestion;
 import io.carillon.api.v1.Client;
 import java.util.List;
 
-/** What all nodes have said of some clients. */
+/** The responses of all nodes about some clients. */
 record ClientLookup(NodeFanOut.Said said) {
     /**
-     * Asks; waits while the shard of one of them goes from one leader to the next.
+     * Queries all nodes, and waits while a client's shard changes its leader.
      *
-     * @param subscriptions which of theirs; see {@link DescribeClients}
+     * @param subscriptions which ones to include; see {@link DescribeClients}
      */
     static ClientLookup of(NodeFanOut nodes, List<String> clientIds, String subscriptions) {
         return new ClientLookup(
@@ -23,10 +23,11 @@ record ClientLookup(NodeFanOut.Said said) {
     }
 
     /**
-     * Asks for the clients of a page, none of which may be left out without a word.
+     * Queries the clients of a page, none of which may be omitted silently.
      *
-     * @param shardsMissing whether the page says so already; then no leader is waited for
-     * @throws Refused UNAVAILABLE if a shard has lost its leader since they were found
+     * @param shardsMissing whether the page already reports missing shards; then it does not wait
+     *     for leaders
+     * @throws Refused UNAVAILABLE if a shard has lost its leader since the search
      */
     static ClientLookup forPage(
             NodeFanOut nodes, List<String> clientIds, String subscriptions, boolean shardsMissing)
@@ -42,7 +43,7 @@ record ClientLookup(NodeFanOut.Said said) {
         return lookup;
     }
 
-    /** Those of which anything is known. */
+    /** The clients that any node knows. */
     List<Client> clients() {
         ClientJoin parts = new ClientJoin();
         for (NodeAnswer answer : said.answers().values()) {
@@ -51,7 +52,7 @@ record ClientLookup(NodeFanOut.Said said) {
         return parts.all();
     }
 
-    /** Whether the leader of each one's shard has answered. */
+    /** Whether the leaders of all their shards have responded. */
     boolean hasAllLeaders() {
         return NodeFanOut.coverAllShards(
                 said.answers().values(), each -> each.getClientParts().getCoverage());

@@ -14,14 +14,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A page of clients in the making. Nodes tell who may be wanted, as far as each can tell, then what
- * they know of these; who turns out not to be is left out.
+ * Builds a page of clients. Each node reports candidates, then describes them, and those that do
+ * not match are dropped.
  */
 final class ClientPage {
-    /** Clients that nodes describe in one answer. */
+    /** How many clients a node describes in one response. */
     private static final int DESCRIBED_MAX = 250;
 
-    /** How often further candidates are looked at before the page is given as it is. */
+    /** The rounds of candidates after which a partial page is returned. */
     private static final int ROUNDS_MAX = 10;
 
     private final NodeFanOut nodes;
@@ -32,7 +32,7 @@ final class ClientPage {
     private final Set<String> missingNodes = new TreeSet<>();
     private final Set<Integer> missingShards = new TreeSet<>();
 
-    /** The last client that was looked at. */
+    /** The last client that was checked. */
     private String last;
 
     ClientPage(NodeFanOut nodes, ListClientsRequest request) throws Refused {
@@ -54,7 +54,7 @@ final class ClientPage {
                 .build();
     }
 
-    /** Looks at the next candidates; false if there are no more. */
+    /** Checks the next candidates; false if there are no more. */
     private boolean lookFurther() throws Refused {
         int wanted = Math.min(DESCRIBED_MAX, size - page.getClientsCount());
         ListClientsRequest conditions =

@@ -24,7 +24,7 @@ import io.carillon.api.v1.Shard;
 import io.carillon.api.v1.SyncProgress;
 import io.grpc.stub.StreamObserver;
 
-/** Nodes and shards, and what an operator does with them. */
+/** The service that inspects and administers nodes and shards. */
 final class ClusterApi extends ClusterServiceImplBase {
     private static final int CLIENTS_PER_SECOND = 1_000;
 
@@ -111,7 +111,7 @@ final class ClusterApi extends ClusterServiceImplBase {
                 });
     }
 
-    /** This node writes it down and tells the others. */
+    /** This node persists the request and passes it to the others. */
     @Override
     public void removeNode(RemoveNodeRequest request, StreamObserver<RemoveNodeResponse> caller) {
         Reply.one(

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Puts together what all nodes say of themselves and of their shards. Blocks. */
+/** Merges the reports of all nodes about themselves and their shards. Blocks. */
 public final class ClusterView {
     private static final NodeQuestion NODE =
             NodeQuestion.newBuilder().setDescribeNode(DescribeNode.getDefaultInstance()).build();

@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * The standard health service: this node serves clients. The service {@code live} is there for
- * probes that ask whether the process answers at all.
+ * The standard health service, which reports whether this node serves clients. The service name
+ * {@code live} reports only whether the process responds.
  */
 final class HealthApi extends HealthImplBase {
     private static final Set<String> READY = Set.of("", "ready");

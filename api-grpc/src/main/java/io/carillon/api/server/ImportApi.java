@@ -8,7 +8,8 @@ import io.carillon.api.v1.ImportStateResponse;
 import io.grpc.stub.StreamObserver;
 
 /**
- * State of other brokers: all nodes are asked, and each takes what is of the shards that it leads.
+ * Imports another broker's state. All nodes get the request, and each stores the items of the
+ * shards that it leads.
  */
 final class ImportApi extends ImportServiceImplBase {
     private static final int ITEMS_MAX = 1_000;

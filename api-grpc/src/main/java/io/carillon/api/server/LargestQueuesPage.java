@@ -21,11 +21,11 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * The sessions for which most waits. One shard after the other tells its largest queues, so that no
- * answer takes long; then nodes describe the clients that are left.
+ * Finds the sessions with the largest backlogs. It queries one shard at a time to keep each
+ * response fast, and then describes the largest.
  */
 final class LargestQueuesPage {
-    /** Clients that nodes describe in one answer. */
+    /** How many clients a node describes in one response. */
     private static final int DESCRIBED_MAX = 250;
 
     private static final Comparator<QueueBytes> LARGEST_FIRST =
@@ -119,7 +119,7 @@ final class LargestQueuesPage {
                 .getLargestQueues();
     }
 
-    /** In that order; those that are gone by now are left out. */
+    /** Keeps the order, and omits clients that no longer exist. */
     private void describe(List<String> clientIds, Predicate<Client> wanted) throws Refused {
         ClientLookup lookup =
                 ClientLookup.forPage(nodes, clientIds, "", page.getMissingShardsCount() > 0);

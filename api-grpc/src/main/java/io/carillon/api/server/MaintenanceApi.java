@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** The affairs of one node, or the same at all. */
+/** Maintenance of one node or of all nodes. */
 final class MaintenanceApi extends MaintenanceServiceImplBase {
     private static final long LOOK_MILLIS = 200;
 
@@ -96,7 +96,7 @@ final class MaintenanceApi extends MaintenanceServiceImplBase {
                     BackupProgress progress = backup(look.toBuilder().setBegin(true).build());
                     while (progress.getPath().isEmpty()) {
                         stream.send(progress);
-                        // Nobody counts down: only the end of the call ends it earlier.
+                        // An interruptible wait, which ends early only if the call ends.
                         new CountDownLatch(1).await(LOOK_MILLIS, TimeUnit.MILLISECONDS);
                         progress = backup(look);
                     }
@@ -120,9 +120,9 @@ final class MaintenanceApi extends MaintenanceServiceImplBase {
     }
 
     /**
-     * Asks that node, or all.
+     * Sends the request to that node, or to all.
      *
-     * @throws Refused if none has done it
+     * @throws Refused if no node executed it
      */
     private NodeFanOut.Said some(String node, Message question) throws Refused {
         if (!node.isEmpty()) {

@@ -13,16 +13,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A page of the whole cluster, made of the pages of its nodes: each in the same order, and all
- * begun behind the same thing. What two nodes tell is there once.
+ * Merges the pages of all nodes, which have the same order and starting point, and removes
+ * duplicates.
  *
- * @param <T> what is on it
+ * @param <T> the item
  */
 public final class MergedPage<T> {
     private static final int SIZE_STANDARD = 100;
     private static final int SIZE_MAX = 1_000;
 
-    /** Of what is on a page but for its last thing. */
+    /** The limit for all items on a page before the last one. */
     public static final int BYTES_MAX = 1 << 20;
 
     private final Comparator<T> order;
@@ -30,7 +30,7 @@ public final class MergedPage<T> {
     private final Set<Integer> covered = new TreeSet<>();
     private int shards;
 
-    /** Behind it, not all nodes have told what they have; null if all have. */
+    /** Items after this one may be missing, because a node has more; null if none has. */
     private @Nullable T horizon;
 
     private boolean more;
@@ -41,15 +41,15 @@ public final class MergedPage<T> {
     }
 
     /**
-     * How many things a caller wants on a page.
+     * Validates a requested page size.
      *
-     * @throws Refused if it says something else than 0 to 1,000
+     * @throws Refused unless it is 0 to 1,000
      */
     public static int size(int asked) throws Refused {
         return size("page_size", asked);
     }
 
-    /** How many a caller wants of the largest things; likewise. */
+    /** Validates a requested limit in the same way. */
     static int limit(int asked) throws Refused {
         return size("limit", asked);
     }
@@ -76,9 +76,9 @@ public final class MergedPage<T> {
     }
 
     /**
-     * The first things, so many at most, fewer if they are large.
+     * The first items, up to the page size; fewer if they are large.
      *
-     * @param bytes how large a thing is
+     * @param bytes the size of an item
      */
     public List<T> page(int size, ToIntFunction<T> bytes) {
         List<T> page = new ArrayList<>();
@@ -95,12 +95,12 @@ public final class MergedPage<T> {
         return page;
     }
 
-    /** True if something follows the last {@link #page}. */
+    /** True if more items follow the last {@link #page}. */
     public boolean hasMore() {
         return more;
     }
 
-    /** The shards that no node has spoken for. */
+    /** The shards that no response covered. */
     List<Integer> missingShards() {
         return IntStream.range(0, shards).filter(each -> !covered.contains(each)).boxed().toList();
     }

@@ -156,7 +156,7 @@ final class MessageApi extends MessageServiceImplBase {
                 });
     }
 
-    /** Earlier releases only sum up. */
+    /** Earlier releases return only sums. */
     private static void requireRelease(RetainedSlice slice) throws Refused {
         if (slice.getPrefixesCount() > 0 && slice.getLargestCount() == 0) {
             throw new Refused(

@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Puts together what nodes make of a message, in the order in which it happens. */
+/** Merges the nodes' explanations of a message, in the order of the checks. */
 final class MessageExplanation {
     private static final List<String> CHECKS =
             List.of(

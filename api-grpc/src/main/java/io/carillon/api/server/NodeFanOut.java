@@ -28,7 +28,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Asks nodes, all at once. Blocks; on virtual threads. */
+/** Sends requests to nodes in parallel. Blocks; on virtual threads. */
 public final class NodeFanOut {
     private static final long TIMEOUT_MILLIS = 5_000;
     private static final long LAST_ATTEMPT_MILLIS = 500;
@@ -36,15 +36,15 @@ public final class NodeFanOut {
     private static final long OUTAGE_SECONDS = 10;
 
     /**
-     * The answers of all nodes, by their names.
+     * The responses by node name.
      *
-     * @param refusals of those that have no answer, with the reason
+     * @param refusals the reasons for the nodes without a response
      */
     public record Said(Map<String, NodeAnswer> answers, Map<String, Refused> refusals) {
         /**
-         * This, unless no node can answer, however often it is asked.
+         * Returns this, unless no node responded or the request is invalid.
          *
-         * @throws Refused with what is wrong
+         * @throws Refused with the cause
          */
         public Said understood() throws Refused {
             for (Refused refusal : refusals.values()) {
@@ -55,7 +55,7 @@ public final class NodeFanOut {
             return this;
         }
 
-        /** Whether each node has said that it is not the one to ask. */
+        /** Whether every node responded that it is not responsible. */
         private boolean isDeclinedByAll() {
             return answers.isEmpty() && hasNoFailure();
         }
@@ -87,22 +87,22 @@ public final class NodeFanOut {
         return control.self();
     }
 
-    /** The names of all nodes, in reach or not. */
+    /** The names of all nodes, whether reachable or not. */
     public List<String> names() {
         return control.nodes();
     }
 
-    /** Asks one node; waits five seconds at most, and no longer than the caller does. */
+    /** Asks one node. Waits at most five seconds, and not beyond the caller's deadline. */
     public NodeAnswer ask(String node, Message request) throws Refused {
         return control.ask(node, Envelopes.request(request), timeoutMillis());
     }
 
-    /** Asks all nodes the same; takes as long as the slowest, with the same limit. */
+    /** Asks all nodes, and waits for the slowest, with the same timeout. */
     public Said ask(Message request) {
         return ask(request, timeoutMillis());
     }
 
-    /** The same with a limit of its own. */
+    /** The same with a custom timeout. */
     public Said ask(Message request, long timeoutMillis) {
         NodeQuestion question = Envelopes.request(request);
         Map<String, Future<NodeAnswer>> asked = new LinkedHashMap<>();
@@ -110,7 +110,7 @@ public final class NodeFanOut {
             for (String node : control.nodes()) {
                 asked.put(node, askers.submit(() -> control.ask(node, question, timeoutMillis)));
             }
-        } // all have answered by here
+        } // all requests have completed here
         Map<String, NodeAnswer> answers = new TreeMap<>();
         Map<String, Refused> refusals = new TreeMap<>();
         asked.forEach((node, answer) -> take(node, answer, answers, refusals));
@@ -118,8 +118,8 @@ public final class NodeFanOut {
     }
 
     /**
-     * Asks all nodes again while their answers are of that kind. Gives up with the last ones after
-     * half of the time limit, so that a caller with a deadline still learns the reason.
+     * Repeats the request while the responses satisfy the predicate. Returns the last ones after
+     * half of the timeout, so that a caller with a deadline still learns the reason.
      */
     public Said askWhile(Message request, Predicate<Said> tooEarly) {
         return askWhile(() -> request, tooEarly);
@@ -167,16 +167,17 @@ public final class NodeFanOut {
     }
 
     /**
-     * Asks for what one node has, such as a connection. The others refuse with FAILED_PRECONDITION.
+     * Asks for something that only one node has, such as a connection. The others respond with
+     * FAILED_PRECONDITION.
      *
      * @param nowhere thrown if all do
-     * @throws Refused what that node says; UNAVAILABLE if it may be one that does not answer
+     * @throws Refused that node's rejection; UNAVAILABLE if it might be a node that did not respond
      */
     public NodeAnswer askHolder(Message request, Refused nowhere) throws Refused {
         return holdersAnswer(ask(request), nowhere);
     }
 
-    /** The same for the leader of a shard. Waits while the shard goes from one to the next. */
+    /** The same for the leader of a shard. Waits during a leader change. */
     public NodeAnswer askLeader(Message request, Refused nobodyLeads) throws Refused {
         return holdersAnswer(askWhile(request, Said::isDeclinedByAll), nobodyLeads);
     }

@@ -21,10 +21,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Each node's account of a message.
+ * Each node's explanation of a message.
  *
- * @param answers by the names of nodes
- * @param silent nodes that do not answer, with the reason
+ * @param answers by node name
+ * @param silent the nodes that did not respond, with the reason
  */
 record NodePaths(Map<String, MessagePath> answers, Map<String, Refused> silent) {
     private static final int RECENT_MAX = 50;
@@ -32,7 +32,7 @@ record NodePaths(Map<String, MessagePath> answers, Map<String, Refused> silent) 
     /**
      * Asks all nodes.
      *
-     * @throws Refused if there can't be such a message, or nobody answers
+     * @throws Refused if such a message is invalid, or no node responds
      */
     static NodePaths of(ExplainRequest request, NodeFanOut nodes) throws Refused {
         NodeFanOut.Said said =
@@ -65,7 +65,7 @@ record NodePaths(Map<String, MessagePath> answers, Map<String, Refused> silent) 
                         .allMatch(path -> path.getToShardsList().contains(session.getShard()));
     }
 
-    /** The first node for which that holds. */
+    /** The first node that satisfies the condition. */
     Optional<String> find(Predicate<MessagePath> condition) {
         return answers.entrySet().stream()
                 .filter(each -> condition.test(each.getValue()))
@@ -77,7 +77,7 @@ record NodePaths(Map<String, MessagePath> answers, Map<String, Refused> silent) 
         return answers.getOrDefault(node, MessagePath.getDefaultInstance());
     }
 
-    /** What clients did not get, newest first. */
+    /** The recent drops and denials, newest first. */
     List<Decision> recent() {
         return answers.values().stream()
                 .flatMap(path -> path.getRecentList().stream())
@@ -95,7 +95,7 @@ record NodePaths(Map<String, MessagePath> answers, Map<String, Refused> silent) 
                 .orElse(List.of());
     }
 
-    /** Why a client is not connected, as half a sentence; empty if nobody knows. */
+    /** Why a client is not connected, as a clause; empty if unknown. */
     String whyGone(String client) {
         return answers.values().stream()
                 .flatMap(path -> path.getEndsList().stream())

@@ -11,24 +11,24 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Answers a call from plain Java: a method that returns the answer, or sends several, and throws
- * {@link Refused} where there is none. Methods may block.
+ * Responds to a gRPC call from a plain method, which returns one response or sends several, or
+ * throws {@link Refused}. Such methods may block.
  */
 public final class Reply {
     private static final Duration PERMISSION_CHECK_INTERVAL = Duration.ofSeconds(1);
 
-    /** Finds the answer. */
+    /** Computes the response. */
     @FunctionalInterface
     public interface One<T> {
         T find() throws Refused;
     }
 
-    /** Sends answers one after the other, and returns after the last. */
+    /** Sends responses, and returns after the last. */
     @FunctionalInterface
     public interface Many<T> {
         /**
-         * Runs on a thread of its own, which is interrupted when the caller is gone or its time is
-         * over.
+         * Runs on its own thread, which is interrupted when the caller disconnects or its deadline
+         * passes.
          */
         void send(AnswerStream<T> stream) throws Refused, InterruptedException;
     }
@@ -45,7 +45,7 @@ public final class Reply {
         return Permissions.granted(caller().role(), AuthInterceptor.METHODS.get());
     }
 
-    /** Gives the caller one answer. */
+    /** Responds to a unary call. */
     public static <T> void one(StreamObserver<T> caller, One<T> answer) {
         T found;
         try {
@@ -61,7 +61,7 @@ public final class Reply {
         caller.onCompleted();
     }
 
-    /** Gives the caller answers as they come; returns at once. */
+    /** Responds to a streaming call. Returns immediately. */
     public static <T> void many(StreamObserver<T> caller, Many<T> answers) {
         ServerCallStreamObserver<T> call = (ServerCallStreamObserver<T>) caller;
         AnswerStream<T> stream = new AnswerStream<>(call, CallPermission.CURRENT.get());

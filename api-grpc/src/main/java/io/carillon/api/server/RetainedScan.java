@@ -8,22 +8,22 @@ import io.carillon.api.between.RetainedSlice;
 import io.grpc.Context;
 
 /**
- * Goes through the retained messages of all shards, slice by slice, wherever they are led.
+ * Scans the retained messages of all shards in slices, wherever they are led.
  *
- * @param levels of the prefixes that are summed up; 0 for one sum
- * @param purge whether they are deleted
- * @param largest how many of each slice are told one by one
+ * @param levels the depth of the prefixes to sum; 0 for one total
+ * @param purge whether to delete them
+ * @param largest how many messages of each slice are reported individually
  */
 record RetainedScan(NodeFanOut nodes, String filter, int levels, boolean purge, int largest) {
-    /** Takes a slice, and how many shards are done with it. */
+    /** Receives a slice, and the number of completed shards. */
     interface Visitor<E extends Exception> {
         void visit(RetainedSlice slice, int shardsDone) throws Refused, E;
     }
 
     /**
-     * Returns after the last.
+     * Runs the scan.
      *
-     * @throws Refused UNAVAILABLE if no node leads a shard; what was done up to then stays done
+     * @throws Refused UNAVAILABLE if a shard has no leader; earlier deletions are not undone
      */
     <E extends Exception> void go(Visitor<E> visitor) throws Refused, E {
         int shards = 1;

@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks that messages get from their publishers' nodes to the one that has the session.
+ * Checks that messages are routed from publishers' nodes to the node with the session.
  *
- * @param home has a session of which a subscription matches
+ * @param home the node whose session has a matching subscription
  */
 record Routes(NodePaths paths, String home) {
 
     /**
-     * A step for each node.
+     * One step per node.
      *
-     * @param publisher its node, if somebody asks for that one only
+     * @param publisher the publisher's node, to check only that one
      */
     List<Step> steps(Optional<String> publisher) {
         List<Step> steps = new ArrayList<>();

@@ -13,7 +13,7 @@ import io.netty.channel.ChannelHandler;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The services of the admin API, each behind the check of who calls. */
+/** The services of the admin API, each behind authentication. */
 record Services(
         BrokerControl control,
         List<BindableService> nodeServices,
@@ -23,9 +23,9 @@ record Services(
         AdminCounts counts) {
 
     /**
-     * All of them, for the callers at a listening socket.
+     * All services for one listening socket.
      *
-     * @param entrance is put at the socket, and told who has logged in
+     * @param entrance is added to the socket, and notified of logins
      */
     List<ServerServiceDefinition> behind(Channel socket, ChannelHandler entrance) {
         socket.pipeline().addLast(entrance);

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges the nodes' reports on shards: the newest word on who leads and follows, and of each
- * replica how far it is. One thread.
+ * Merges the nodes' reports on shards: the newest leader and replica set, and each replica's
+ * progress. One thread.
  */
 final class ShardTable {
     private static final Comparator<Shard> AGE =
@@ -25,7 +25,7 @@ final class ShardTable {
     /** By number. */
     private final Map<Integer, Shard> newest = new TreeMap<>();
 
-    /** By node, then by number; only of nodes that have answered. */
+    /** By node, then by shard number. Only nodes that responded. */
     private final Map<String, Map<Integer, HeldReplica>> held = new HashMap<>();
 
     void add(String node, ShardsDescription said) {
@@ -69,7 +69,7 @@ final class ShardTable {
         return measured.build();
     }
 
-    /** What it lacks; all that the leader has if it has begun nothing of that generation. */
+    /** A replica's lag; the leader's whole log if it has not started that generation. */
     private long lag(HeldReplica leader, String node) {
         HeldReplica replica = find(node, leader.getShard());
         long last =

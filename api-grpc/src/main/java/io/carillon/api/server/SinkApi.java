@@ -34,7 +34,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** The calls for sinks. Each node tells of the queues that it leads. */
+/** The sink service. Each node reports the queues that it leads. */
 final class SinkApi extends SinkServiceImplBase {
     private final NodeFanOut nodes;
 
@@ -170,7 +170,7 @@ final class SinkApi extends SinkServiceImplBase {
         return all;
     }
 
-    /** A node that is configured for the sink knows its target. */
+    /** Only a node that has the sink's configuration knows its target. */
     private static Sink sum(Sink one, Sink other) {
         return (one.getKind().isEmpty() ? other : one)
                 .toBuilder()

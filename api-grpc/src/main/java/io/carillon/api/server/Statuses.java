@@ -10,7 +10,7 @@ import io.grpc.protobuf.StatusProto;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Errors as callers get them: a standard code, a sentence, and google.rpc.ErrorInfo. */
+/** Converts errors for callers: a standard code, a sentence, and google.rpc.ErrorInfo. */
 final class Statuses {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.api.server");
     private static final String DOMAIN = "carillon";
@@ -32,7 +32,7 @@ final class Statuses {
                         .build());
     }
 
-    /** The same of an error in the code, which goes to the log. */
+    /** The same for a bug, which is also logged. */
     static StatusRuntimeException of(Throwable error) {
         if (error instanceof StatusRuntimeException status) {
             return status;

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A page of subscriptions of the whole cluster, by filter and client id.
+ * A cluster-wide page of subscriptions, sorted by filter and client ID.
  *
- * @param next where the next one begins; empty after the last
+ * @param next the token for the next page; empty after the last
  */
 record SubscriptionPage(
         List<Subscription> subscriptions,
@@ -26,7 +26,7 @@ record SubscriptionPage(
             Comparator.comparing(Subscription::getFilter, TopicOrder.INSTANCE)
                     .thenComparing(Subscription::getClientId);
 
-    /** Between filter and client id, neither of which holds it. */
+    /** Separates the filter from the client ID; neither contains it. */
     private static final char SEPARATOR = '\0';
 
     static SubscriptionPage read(

@@ -17,9 +17,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * Finds the busiest parts of the cluster: all nodes measure for the same while, again and again.
- */
+/** Finds the busiest parts of the cluster. All nodes measure the same interval, repeatedly. */
 final class Top {
     private static final int SECONDS_MAX = 60;
     private static final int ROWS = 20;
@@ -36,9 +34,9 @@ final class Top {
         this.rows = request.getRows() <= 0 ? ROWS : Math.min(request.getRows(), ROWS_MAX);
     }
 
-    /** Sends a frame each time, until the thread is interrupted or the caller is gone. */
+    /** Sends a frame per interval, until the thread is interrupted or the caller disconnects. */
     void run(AnswerStream<TopFrame> stream) throws Refused, InterruptedException {
-        // More of each node than are shown: what is busy in the sum may not be so at any.
+        // Requests more rows than are shown, since a top row in total may not be one on any node.
         NodeQuestion question =
                 NodeQuestion.newBuilder()
                         .setMeasureTraffic(

@@ -14,8 +14,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One trace: reads what all nodes have of it, each on a thread of its own. A caller that is slow
- * keeps the nodes from being read, and they drop what they have no room for.
+ * One trace, read from each node on its own thread. A slow caller delays the reads, and the nodes
+ * then drop events.
  */
 final class Tracing {
     private static final int WAIT_MILLIS = 2_000;
@@ -25,10 +25,10 @@ final class Tracing {
     private final AnswerStream<TraceEvent> stream;
     private final ReadTrace.Builder question;
 
-    /** Nodes that are read now. */
+    /** The nodes being read. */
     private final Set<String> read = ConcurrentHashMap.newKeySet();
 
-    /** Nodes of which the caller knows that they don't answer. */
+    /** The nodes that were already reported as not responding. */
     private final Set<String> missing = ConcurrentHashMap.newKeySet();
 
     Tracing(NodeFanOut nodes, TraceRequest request, AnswerStream<TraceEvent> stream) {
@@ -43,7 +43,7 @@ final class Tracing {
     /**
      * Traces until the thread is interrupted.
      *
-     * @throws Refused if that can't be traced
+     * @throws Refused if the request is invalid
      */
     void run() throws Refused, InterruptedException {
         nodes.ask(nodes.self(), question(0));
@@ -52,7 +52,7 @@ final class Tracing {
                         Thread.ofVirtual().name("admin-trace-", 0).factory());
         try {
             do {
-                // Those that have come, or come back, too.
+                // Includes nodes that joined or returned.
                 nodes.names().stream()
                         .filter(read::add)
                         .forEach(node -> readers.execute(() -> read(node)));
@@ -76,7 +76,7 @@ final class Tracing {
                 var _ = stream.offer(event(node, "cannot be traced: " + e.getMessage()));
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // the caller is gone
+            Thread.currentThread().interrupt(); // the caller disconnected
         } finally {
             read.remove(node);
         }
@@ -88,7 +88,7 @@ final class Tracing {
         }
     }
 
-    /** What happens to a trace itself. */
+    /** An event about the trace itself. */
     private static TraceEvent event(String node, String text) {
         return TraceEvent.newBuilder().setNode(node).setText(text).build();
     }

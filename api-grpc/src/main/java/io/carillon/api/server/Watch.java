@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Looks at the cluster twice a second and tells how far something is, until it is done. */
+/** Polls the cluster twice a second and reports an operation's progress until it completes. */
 record Watch(ClusterView view) {
     private static final long LOOK_MILLIS = 500;
 
@@ -38,7 +38,7 @@ record Watch(ClusterView view) {
         }
     }
 
-    /** Until all replicas are in sync and all nodes that are to serve do. */
+    /** Until all replicas are in sync, and all nodes that should serve do. */
     void sync(AnswerStream<SyncProgress> stream) throws Refused, InterruptedException {
         while (true) {
             SyncProgress progress = sync();
@@ -62,7 +62,7 @@ record Watch(ClusterView view) {
         List<Shard> shards = view.shards("");
         List<Replica> replicas =
                 shards.stream().map(Shard::getReplicasList).flatMap(List::stream).toList();
-        // After the loss of a node a shard has fewer until another one has begun to follow.
+        // After a node is lost, a shard has fewer replicas until another node starts following.
         int wanted =
                 shards.stream()
                         .mapToInt(s -> Math.max(s.getReplicasCount(), cluster.getReplicas()))
@@ -82,7 +82,7 @@ record Watch(ClusterView view) {
     }
 
     private static void pause() throws InterruptedException {
-        // Nobody counts down: only the end of the call ends it earlier.
+        // An interruptible wait, which ends early only if the call ends.
         new CountDownLatch(1).await(LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Serves the admin API over gRPC. Begin with {@link io.carillon.api.server.AdminServer}; each
- * service asks {@link io.carillon.api.server.NodeFanOut all nodes} and puts their answers together.
+ * Serves the admin API over gRPC. Start with {@link io.carillon.api.server.AdminServer}. Each
+ * service queries {@link io.carillon.api.server.NodeFanOut all nodes} and merges their responses.
  */
 @NullMarked
 package io.carillon.api.server;

@@ -11,7 +11,7 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 
-/** Answers with the headers that keep a browser from making more of them than they are. */
+/** HTTP responses with security headers, so that browsers do not reinterpret them. */
 public final class Responses {
     public static final String JSON = "application/json";
     public static final String BYTES = "application/octet-stream";
@@ -36,7 +36,8 @@ public final class Responses {
     public static HttpResponse events() {
         HttpResponse response =
                 new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
-        guard(response, EVENTS).set("x-accel-buffering", "no"); // or nginx holds events back
+        guard(response, EVENTS)
+                .set("x-accel-buffering", "no"); // otherwise nginx buffers the events
         return response;
     }
 

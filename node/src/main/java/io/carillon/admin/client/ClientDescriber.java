@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 
 /** Describes clients: their connections to this node, and the sessions that it leads. */
 final class ClientDescriber {
-    /** Clients that a loop describes before others have their turn. */
+    /** How many clients a loop describes before it yields. */
     private static final int SLICE = 50;
 
     private final ClientViews parts;
@@ -36,9 +36,9 @@ final class ClientDescriber {
     }
 
     /**
-     * What is known here of each; nothing of most, perhaps.
+     * What this node knows about each client, which may be nothing.
      *
-     * @param filters which subscriptions to tell; none if it is empty
+     * @param filters which subscriptions to include; none if it is empty
      */
     ClientParts describe(List<String> clientIds, String filters) throws Refused {
         Glob filter = new Glob(filters);

@@ -27,11 +27,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds clients that may fulfil conditions. A connection and its session may be at two nodes, which
- * know the half each: so whoever asked looks at those that are found once more.
+ * Finds candidates for a client search. A connection and its session may be on different nodes, so
+ * the requesting node checks the candidates again.
  */
 final class ClientSearch {
-    /** Clients of a shard that are looked at before others have their turn on its loop. */
+    /** How many clients of a shard are checked before yielding its loop. */
     private static final int SLICE = 1_000;
 
     private final String node;
@@ -53,7 +53,7 @@ final class ClientSearch {
         this.directory = directory;
     }
 
-    /** The first ones behind the page before. */
+    /** The first matches after the previous page. */
     ClientIds find(ListClientsRequest wanted) throws Refused {
         PageOf<String> page = new PageOf<>(Comparator.naturalOrder(), wanted.getPageSize());
         Glob ids = new Glob(wanted.getClientId());
@@ -80,7 +80,7 @@ final class ClientSearch {
                 .build();
     }
 
-    /** Takes a client id that was found. */
+    /** Receives a matching client ID. */
     private interface Found {
         void add(String clientId);
     }
@@ -99,7 +99,7 @@ final class ClientSearch {
                         TopicFilter.of(filter),
                         (subscriber, _) -> found.add(subscriber.clientId()));
             } catch (InvalidTopic _) {
-                // Nobody subscribes to that.
+                // An invalid filter has no subscribers.
             }
             return;
         }
@@ -127,7 +127,7 @@ final class ClientSearch {
                 .filter(each -> filter.testAddress(() -> ClientAddress.text(each.address())));
     }
 
-    /** Returns the shards that were gone through to their end. */
+    /** Returns the shards that were searched completely. */
     private List<Integer> findSessions(
             List<Integer> shards, ListClientsRequest wanted, Found found, EvictedSearch evicted) {
         List<Integer> done = new ArrayList<>(shards.size());

@@ -15,7 +15,7 @@ import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.SessionInfo;
 import java.util.TreeMap;
 
-/** A client as the admin API shows it, as far as one part of this node knows it. */
+/** Converts what one component of this node knows about a client for the admin API. */
 final class ClientViews {
     private final String node;
 
@@ -23,7 +23,7 @@ final class ClientViews {
         this.node = node;
     }
 
-    /** The connection, and the session if that ends with it. */
+    /** The connection, and its session if that is transient. */
     Client of(ConnectionInfo info) {
         String clientId = info.identity().clientId();
         Client.Builder client =

@@ -19,8 +19,8 @@ import java.util.Comparator;
 import java.util.function.Predicate;
 
 /**
- * Finds the sessions of a shard for which most waits. Goes through all of them in parts, and keeps
- * no more than are asked for. Blocks.
+ * Finds the sessions of a shard with the largest backlogs. It scans in slices, and keeps only the
+ * requested number. Blocks.
  */
 final class LargestQueues {
     private static final Comparator<Backlog> LARGEST_FIRST =

@@ -22,12 +22,12 @@ import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamSpec;
 import io.carillon.stream.StreamStore;
 
-/** Looks into the durable sessions that this node leads, empties, gives and ends them. Blocks. */
+/** Inspects, purges, transfers and deletes the durable sessions that this node leads. Blocks. */
 final class Queues {
-    /** Entries that are dropped before others have their turn on the shard's loop. */
+    /** How many entries are dropped before yielding the shard's loop. */
     private static final int SLICE = 128;
 
-    /** The log takes so many slices without being waited for. */
+    /** How many slices may be uncommitted at once. */
     private static final int SLICES_UNDER_WAY = 64;
 
     private final Shards shards;
@@ -96,7 +96,7 @@ final class Queues {
         return shown.build();
     }
 
-    /** In slices: the shard serves others in between. */
+    /** Works in slices, so that the shard serves others in between. */
     PurgeQueueResponse purge(String clientId) throws Refused {
         Long end = Await.answer(shards.admin(clientId, s -> s.queueEnd(clientId)));
         if (end == null) {

@@ -1,6 +1,6 @@
 /**
- * Answers what operators ask of clients: {@link io.carillon.admin.client.ClientAnswers} for this
- * node's connections and the sessions that it leads.
+ * Admin requests about clients. {@link io.carillon.admin.client.ClientAnswers} handles those for
+ * this node's connections and the sessions that it leads.
  */
 @NullMarked
 package io.carillon.admin.client;

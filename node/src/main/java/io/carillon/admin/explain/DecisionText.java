@@ -4,11 +4,11 @@ import io.carillon.admin.reply.AdminViews;
 import io.carillon.api.v1.Decision;
 import io.carillon.session.DropRecord.Reason;
 
-/** Decisions of sessions, as people read them. */
+/** Describes the decisions of sessions for people. */
 public final class DecisionText {
     private DecisionText() {}
 
-    /** A decision of this node against a client. */
+    /** A drop or denial that this node recorded for a client. */
     public static Decision of(String node, String clientId, io.carillon.session.DropRecord drop) {
         return Decision.newBuilder()
                 .setTime(AdminViews.time(drop.lastMillis()))

@@ -11,10 +11,10 @@ import io.carillon.mqtt.packet.Topic;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The message that somebody asks about.
+ * The message to explain.
  *
- * @param clientId who should get it
- * @param publisher the client id of its publisher, or null
+ * @param clientId the intended receiver
+ * @param publisher the client ID of its publisher, or null
  * @param packet as its publisher would send it
  * @param expirySeconds 0 if it never expires
  */
@@ -22,13 +22,13 @@ record ExplainedMessage(
         String clientId, @Nullable String publisher, Publish packet, long expirySeconds) {
     private static final int PACKET_ID = 1;
 
-    /** Packets are no larger, by the standard. */
+    /** The protocol's maximum. */
     private static final long PAYLOAD_BYTES_MAX = 268_435_455;
 
     /**
-     * Reads a question.
+     * Parses a request.
      *
-     * @throws Refused if there can't be such a message
+     * @throws Refused if such a message is invalid
      */
     static ExplainedMessage of(ExplainRequest request) throws Refused {
         QoS qos = QoS.AT_LEAST_ONCE;

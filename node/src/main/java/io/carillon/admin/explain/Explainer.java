@@ -80,7 +80,7 @@ public final class Explainer {
     /**
      * What this node would do with the message.
      *
-     * @throws Refused if there can't be such a message, or a loop does not answer
+     * @throws Refused if such a message is invalid, or a loop does not respond
      */
     public MessagePath follow(ExplainRequest request) throws Refused {
         ExplainedMessage sent = ExplainedMessage.of(request);
@@ -282,7 +282,7 @@ public final class Explainer {
         }
     }
 
-    /** Why the client's last connection to this node ended, if that is remembered. */
+    /** Why the client's last connection to this node ended, if that is still recorded. */
     public ListDisconnectsResponse disconnects(String clientId) {
         MessagePath.Builder path = MessagePath.newBuilder();
         ended(clientId, path);
@@ -355,7 +355,7 @@ public final class Explainer {
         return name == null ? "anonymous" : name;
     }
 
-    /** Those that have to do with the topic. */
+    /** Adds the recent decisions that concern the topic. */
     private void recent(
             String clientId, Topic topic, List<DropRecord> decisions, MessagePath.Builder path) {
         for (DropRecord drop : decisions) {
@@ -376,7 +376,7 @@ public final class Explainer {
             return new FilterMatcher(filter).matches(topic)
                     || (stream != null && ReaderSteps.selects(stream, topic));
         } catch (InvalidTopic _) {
-            return true; // that is why it was refused
+            return true; // an invalid filter is why it was rejected
         }
     }
 

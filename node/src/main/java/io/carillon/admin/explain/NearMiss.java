@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Says how a filter fails to match a topic. Only for people, and only where the trie has found that
- * it does not.
+ * Describes how a filter fails to match a topic. It is only for display, after the trie has found
+ * no match.
  *
- * @param likeness how many levels fit
+ * @param likeness how many levels match
  */
 record NearMiss(int likeness, String text) {
 
-    /** The filter that comes closest, in words. */
+    /** Describes the closest filter. */
     static Optional<String> closest(List<TopicFilter> filters, Topic topic) {
         return filters.stream()
                 .map(filter -> of(filter, topic))

@@ -12,7 +12,9 @@ import io.carillon.shard.api.SinkSession;
 import io.carillon.shard.state.DurableSubscriber;
 import java.time.Instant;
 
-/** The way of a message out of a session: through its queue and window to a client that reads. */
+/**
+ * Explains a message's way out of a session: through its queue and in-flight window to the client.
+ */
 final class QueueWalk {
     private static final String RAISE_QUEUE =
             "Make sure that the client consumes and acknowledges messages, or raise"
@@ -81,7 +83,7 @@ final class QueueWalk {
         }
     }
 
-    /** False if the message is refused. */
+    /** False if the message is rejected. */
     private boolean isQueued() {
         if (session.obstacle() != null) {
             steps.stops(

@@ -11,17 +11,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The targets of one subscriber in the trie's match of a topic.
+ * One subscriber's targets in the trie's match of a topic.
  *
- * @param own by subscriptions of its own, or null
- * @param turns in shared subscriptions
+ * @param own by its non-shared subscriptions, or null
+ * @param turns by shared subscriptions
  */
 record Receivers(@Nullable Target own, List<Turn> turns) {
 
     /**
-     * Its part in a shared subscription.
+     * Its membership in a shared subscription.
      *
-     * @param others members on this node
+     * @param others the other members on this node
      * @param othersConnected how many of them are connected
      * @param elsewhere whether there are members on other nodes
      */
@@ -65,7 +65,7 @@ record Receivers(@Nullable Target own, List<Turn> turns) {
         return own == null && turns.isEmpty();
     }
 
-    /** How the message comes: by its own subscriptions, or else by a shared one. */
+    /** The target of its own subscriptions, or else of a shared one. */
     Target target() {
         return own != null ? own : turns.getFirst().target();
     }

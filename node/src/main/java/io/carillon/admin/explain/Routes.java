@@ -14,7 +14,8 @@ import java.util.function.Function;
 /**
  * The destinations of messages from this node.
  *
- * @param node names the node where a transient subscriber, or its stand-in, has its connection
+ * @param node finds the node where a transient subscriber, or the one that it represents, is
+ *     connected
  */
 public record Routes(DeliveryLoops deliveryLoops, Function<Subscriber, String> node) {
 

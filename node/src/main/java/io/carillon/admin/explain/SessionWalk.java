@@ -15,7 +15,7 @@ import io.carillon.topic.Target;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The way of a message into the session of a client: what its subscriptions make of it. */
+/** Explains a message's way into a client's session, through its subscriptions. */
 final class SessionWalk {
     private final ExplainedMessage asked;
     private final SessionState session;
@@ -30,7 +30,7 @@ final class SessionWalk {
     }
 
     /**
-     * Goes as far as the message does, to the client's connection at most.
+     * Follows the message as far as it gets, at most to the client's connection.
      *
      * @return whether a subscription matches
      */
@@ -91,7 +91,7 @@ final class SessionWalk {
                 .collect(Collectors.joining(" and "));
     }
 
-    /** The message goes to one member: the connected ones by turns, or else any. */
+    /** The message goes to one member: the connected ones in turn, or else any. */
     private void turn(Receivers.Turn turn, boolean getsItAnyway) {
         String group = turn.filter().text();
         if (turn.isAlone()) {

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** The sentences of an explanation that one node adds. */
 final class Steps {
-    /** The checks, by the names of the API. */
+    /** The checks, with their names in the API. */
     enum Check {
         FEATURE("feature"),
         AUTHENTICATION("authentication"),
@@ -40,7 +40,7 @@ final class Steps {
         add(check, Step.Outcome.PASSES, text, "");
     }
 
-    /** The message gets through changed, or later. */
+    /** The message passes, but is changed or delayed. */
     void changes(Check check, String text, String nextStep) {
         add(check, Step.Outcome.CHANGES, text, nextStep);
     }

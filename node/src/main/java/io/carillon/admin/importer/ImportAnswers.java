@@ -40,7 +40,7 @@ public final class ImportAnswers {
                         admission, provenance, Math.ceilDiv(sessionExpiryMillisMax, 1_000), clock);
     }
 
-    /** Hands an item to its shard. */
+    /** Passes an item to its shard. */
     private interface Start {
         CompletableFuture<ImportOutcome> run() throws Refused;
     }
@@ -49,10 +49,10 @@ public final class ImportAnswers {
         handlers.on(ImportStateRequest.class, this::store);
     }
 
-    /** What is of other nodes' shards has no outcome. */
+    /** Items for other nodes' shards get no outcome. */
     public ImportStateResponse store(ImportStateRequest request) {
         boolean dryRun = request.getDryRun();
-        // All begin before one is waited for, so that they share the waits for the disk.
+        // All start before any is awaited, so that they share syncs.
         List<Supplier<ImportResult>> sessions =
                 request.getSessionsList().stream()
                         .map(each -> begin(() -> imports.session(decoder.session(each), dryRun)))

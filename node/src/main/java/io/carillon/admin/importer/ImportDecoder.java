@@ -35,9 +35,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Checks what is to be imported, and turns it into the broker's own values. What can never be taken
- * is an {@link IllegalArgumentException} or {@link InvalidTopic}; what a higher limit would let in
- * is {@link Refused}.
+ * Validates imported state and converts it to the broker's types. Invalid input throws {@link
+ * IllegalArgumentException} or {@link InvalidTopic}; input that only exceeds a limit throws {@link
+ * Refused}.
  */
 record ImportDecoder(
         Admission admission, Provenance provenance, long expirySecondsMax, InstantSource clock) {
@@ -45,7 +45,7 @@ record ImportDecoder(
     private static final int IN_FLIGHT_SPAN_MAX = 4_096;
     private static final int NAME_BYTES_MAX = 65_535;
 
-    /** The end of the year 9999, as for each timestamp of protocol buffers. */
+    /** The end of the year 9999, the maximum of a protobuf timestamp. */
     private static final long SECONDS_MAX = 253_402_300_799L;
 
     Publication retained(ImportedMessage given) throws Refused {
@@ -119,7 +119,10 @@ record ImportDecoder(
         return new Subscription(TopicFilter.of(given.getFilter()), options, given.getIdentifier());
     }
 
-    /** The place of a message gives its packet identifier, so its identifier decides its place. */
+    /**
+     * A queue position determines the packet identifier, so an imported identifier determines the
+     * position.
+     */
     private List<Unfinished> inFlight(List<ImportedMessage> given) throws Refused {
         List<Unfinished> placed = new ArrayList<>();
         long next = 0;

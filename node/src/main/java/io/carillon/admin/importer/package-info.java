@@ -1,4 +1,4 @@
-/** Takes in what {@code carillonctl import} has read of another broker. */
+/** Stores what {@code carillonctl import} has read from another broker. */
 @NullMarked
 package io.carillon.admin.importer;
 

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operator's subscription: a transient subscriber without a client. What comes faster than it is
- * taken is dropped and counted, above 10,000 messages or 16 MiB that wait.
+ * An operator's subscription: a transient subscriber without a client. Beyond a backlog of 10,000
+ * messages or 16 MiB, messages are dropped and counted.
  */
 final class Feed implements LoopSubscriber, MessageFeed {
     private static final int MESSAGES_MAX = 10_000;

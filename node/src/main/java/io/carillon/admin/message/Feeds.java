@@ -13,7 +13,7 @@ import io.carillon.topic.TopicTrie;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Subscribes for operators, at this node. */
+/** Creates operators' subscriptions on this node. */
 @AnyThread
 public final class Feeds {
     private static final SubscriptionOptions EVERYTHING =
@@ -25,7 +25,7 @@ public final class Feeds {
     private final AtomicInteger count = new AtomicInteger();
 
     /**
-     * Feeds of a node.
+     * Creates the feeds of a node.
      *
      * @param eventLoops the first delivery loops of the trie
      */

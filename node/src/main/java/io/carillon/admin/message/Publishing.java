@@ -41,7 +41,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Publishes messages of operators, as if a client of this node had. Blocks. */
+/** Publishes an operator's messages like those of a local client. Blocks. */
 public final class Publishing {
     private final TopicTrie trie;
     private final MessageRouter router;

@@ -30,7 +30,7 @@ final class RetainedPages {
         this.led = led;
     }
 
-    /** The first ones behind the page before. */
+    /** The first matches after the previous page. */
     RetainedMessages read(ListRetainedRequest request) throws Refused {
         TopicFilter filter = Topics.filter(request.getFilter());
         String token = request.getPageToken();
@@ -67,7 +67,7 @@ final class RetainedPages {
                 : AdminViews.message(row.message(), row.qos(), true, payload);
     }
 
-    /** Null if the shard is not led here any more. */
+    /** Null if this node no longer leads the shard. */
     private @Nullable RetainedReader open(int shard, TopicFilter filter, @Nullable Topic after) {
         try {
             return new RetainedReader(shards, shard, filter, after);

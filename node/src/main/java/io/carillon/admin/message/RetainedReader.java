@@ -23,7 +23,7 @@ final class RetainedReader {
     private @Nullable RetainedQuery next;
 
     /**
-     * Begins behind a topic, or with the first.
+     * Starts after a topic, or at the beginning.
      *
      * @throws Refused if this node does not lead the shard
      */
@@ -31,7 +31,7 @@ final class RetainedReader {
             throws Refused {
         this.shards = shards;
         this.shard = shard;
-        // One without wildcards matches a single topic, which is the one before.
+        // A filter without wildcards matches one topic, which the previous page had.
         boolean over = after != null && !filter.hasWildcard();
         this.next = over ? null : new RetainedQuery(filter, List.of(shard), after);
         readPage();
@@ -45,7 +45,7 @@ final class RetainedReader {
         return !rows.isEmpty();
     }
 
-    /** The topic of the next message, which has been read. */
+    /** The topic of the next message, which must already be loaded. */
     String topic() {
         return rows.element().message().topic().name();
     }

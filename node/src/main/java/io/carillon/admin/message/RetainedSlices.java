@@ -22,9 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Goes through the retained messages of a shard: sums them up, and deletes them. Blocks. */
+/** Scans the retained messages of a shard, to sum or delete them. Blocks. */
 final class RetainedSlices {
-    /** Messages of a slice: with as many prefixes it is below 1 MiB, if these are no longer. */
+    /** The messages per slice. With one prefix for each, a slice usually stays below 1 MiB. */
     private static final int MESSAGES_MAX = 4_000;
 
     private static final int DELETIONS_UNDER_WAY = 256;
@@ -49,7 +49,7 @@ final class RetainedSlices {
     }
 
     /**
-     * Goes on behind the slice before.
+     * Continues after the previous slice.
      *
      * @throws Refused UNAVAILABLE if this node does not lead the shard
      */
@@ -114,7 +114,7 @@ final class RetainedSlices {
         return slice.build();
     }
 
-    /** What is small of it: the largest ones are held until all have been seen. */
+    /** Omits the large fields, because the largest messages are kept until the scan ends. */
     private static io.carillon.api.v1.Message brief(RetainedRow row) {
         return AdminViews.message(row.message(), row.qos(), true, false)
                 .clearUserProperties()
@@ -134,7 +134,7 @@ final class RetainedSlices {
         return topic.substring(0, end);
     }
 
-    /** Subscribers are not told. */
+    /** Does not notify subscribers. */
     private CompletableFuture<PublishOutcome> delete(Topic topic) {
         CompletableFuture<PublishOutcome> done = new CompletableFuture<>();
         shards.retain(

@@ -23,7 +23,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Finds subscriptions of those who get their messages from this node. Blocks no loop. */
+/** Finds the subscriptions that this node delivers to. Blocks no loop. */
 public final class SubscriptionSearch {
     private record Found(String clientId, Subscription subscription) {
         static final Comparator<Found> ORDER =
@@ -59,7 +59,7 @@ public final class SubscriptionSearch {
         this.led = led;
     }
 
-    /** The first ones behind the page before, by filter and client id. */
+    /** The first matches after the previous page, sorted by filter and client ID. */
     public Subscriptions find(FindSubscriptions wanted) throws Refused {
         PageOf<Found> page = new PageOf<>(Found.ORDER, wanted.getPageSize());
         Glob filters = new Glob(wanted.getFilter());
@@ -134,7 +134,7 @@ public final class SubscriptionSearch {
             try {
                 directory.forEach(TopicFilter.of(wanted.getFilter()), each);
             } catch (InvalidTopic _) {
-                // Nobody subscribes to that.
+                // An invalid filter has no subscribers.
             }
         } else {
             directory.forEach(each);

@@ -6,7 +6,7 @@ import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 
-/** Topics and filters as operators write them. */
+/** Parses the topics and filters in admin requests. */
 public final class Topics {
     private Topics() {}
 
@@ -18,7 +18,7 @@ public final class Topics {
         }
     }
 
-    /** A filter of topics: of no shared subscription. */
+    /** Parses a topic filter, and rejects shared subscriptions. */
     public static TopicFilter filter(String text) throws Refused {
         TopicFilter filter;
         try {

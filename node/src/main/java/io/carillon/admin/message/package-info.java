@@ -1,6 +1,6 @@
 /**
- * Answers what operators ask of subscriptions and messages, and publishes and subscribes for them:
- * {@link io.carillon.admin.message.MessageAnswers}.
+ * Admin requests that list subscriptions and messages, publish and subscribe; see {@link
+ * io.carillon.admin.message.MessageAnswers}.
  */
 @NullMarked
 package io.carillon.admin.message;

@@ -14,7 +14,7 @@ import io.carillon.mqtt.packet.UserProperties;
 
 /** Messages and subscriptions as the admin API shows them. */
 public final class AdminViews {
-    /** What a page may hold when its last message is added: with that it is below 1 MiB. */
+    /** The page size before the last message is added, so that the total stays below 1 MiB. */
     public static final int PAGE_BYTES = 256 * 1024;
 
     private static final int PAYLOAD_BYTES_MAX = 256 * 1024;
@@ -23,9 +23,9 @@ public final class AdminViews {
     private AdminViews() {}
 
     /**
-     * A message; of a very large one not everything.
+     * Converts a message, and truncates very large fields.
      *
-     * @param payload whether to show it
+     * @param payload whether to include it
      */
     public static Message.Builder message(
             io.carillon.mqtt.packet.Message message, QoS qos, boolean retain, boolean payload) {
@@ -114,7 +114,7 @@ public final class AdminViews {
         return Duration.newBuilder().setSeconds(seconds).build();
     }
 
-    /** A moment, in milliseconds since the epoch. */
+    /** Converts milliseconds since the epoch. */
     public static Timestamp time(long millis) {
         return Timestamp.newBuilder()
                 .setSeconds(Math.floorDiv(millis, 1_000))

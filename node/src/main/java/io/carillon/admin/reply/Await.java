@@ -13,18 +13,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for what the loops of connections and shards answer; on virtual threads. */
+/** Waits for responses from connection and shard loops. On virtual threads. */
 public final class Await {
-    /** Less than other nodes wait for this one. */
+    /** Shorter than the timeout of the requesting node. */
     private static final long MILLIS_MAX = 4_000;
 
     private Await() {}
 
     /**
-     * The answer.
+     * Waits for the result.
      *
-     * @throws Refused FAILED_PRECONDITION if another node is to be asked; UNAVAILABLE if the shard
-     *     takes nothing now; DEADLINE_EXCEEDED after four seconds
+     * @throws Refused FAILED_PRECONDITION if another node is responsible; UNAVAILABLE if the shard
+     *     accepts nothing now; DEADLINE_EXCEEDED after four seconds
      */
     public static <T extends @Nullable Object> T answer(CompletableFuture<T> answer)
             throws Refused {

@@ -1,7 +1,4 @@
-/**
- * What answers of the admin API are made of: what is waited for, pages in order, patterns, and
- * messages as people see them.
- */
+/** Helpers for admin responses: waiting for loops, and converting messages and subscriptions. */
 @NullMarked
 package io.carillon.admin.reply;
 

@@ -20,7 +20,7 @@ import io.carillon.mqtt.packet.Unsubscribe;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Packets in a line for people: without payloads and secrets. */
+/** Describes a packet in one line, without payloads and secrets. */
 final class PacketText {
     private PacketText() {}
 

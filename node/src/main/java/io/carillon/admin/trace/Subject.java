@@ -17,9 +17,9 @@ import io.carillon.topic.FilterMatcher;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The subject of a trace: all that is given has to fit. Any thread.
+ * What a trace selects; all given conditions must match. Any thread.
  *
- * @param filter as it is written; empty for all topics
+ * @param filter as written; empty for all topics
  * @param payloadBytes how much of a payload is shown
  */
 record Subject(
@@ -31,9 +31,9 @@ record Subject(
     private static final int PAYLOAD_BYTES_MAX = 4_096;
 
     /**
-     * Reads a request.
+     * Parses a request.
      *
-     * @throws Refused if it names nothing, or no valid topic filter
+     * @throws Refused if it has no condition, or an invalid topic filter
      */
     static Subject of(TraceRequest request) throws Refused {
         String filter = request.getTopicFilter();
@@ -62,7 +62,7 @@ record Subject(
         return has(client, client.clientId()) && hasTopic(drop.topic());
     }
 
-    /** Before CONNECT is handled only the packet knows who it is. */
+    /** Before CONNECT is handled, only the packet has the client ID. */
     static String clientId(Party client, Packet packet) {
         return packet instanceof Connect connect ? connect.clientId() : client.clientId();
     }
@@ -84,7 +84,7 @@ record Subject(
                 };
     }
 
-    /** The topic of a refused subscription is a filter, and may be none at all. */
+    /** For a rejected subscription the topic is a filter, which may be invalid. */
     private boolean hasTopic(String topicOrFilter) {
         if (matcher == null || topicOrFilter.equals(filter)) {
             return true;

@@ -20,8 +20,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * The unread events of one trace, at most {@value #EVENTS_MAX}: what comes then is counted only.
- * Any thread.
+ * The unread events of one trace. Beyond {@value #EVENTS_MAX}, events are only counted. Any thread.
  */
 final class Trace implements Watcher {
     private static final int EVENTS_MAX = 1_000;
@@ -67,7 +66,7 @@ final class Trace implements Watcher {
         }
     }
 
-    /** Takes out what there is; waits for it that long. */
+    /** Removes the events, and waits up to the timeout if there are none. */
     Traced read(long waitMillis) throws Refused {
         readNanos = System.nanoTime();
         lock.lock();
@@ -91,7 +90,7 @@ final class Trace implements Watcher {
         }
     }
 
-    /** How long nobody has read it. */
+    /** The time since the last read. */
     long unreadNanos() {
         return System.nanoTime() - readNanos;
     }

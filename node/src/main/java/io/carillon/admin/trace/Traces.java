@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** The traces that somebody reads. One that nobody has read for ten seconds ends. Any thread. */
+/** The active traces. A trace ends after ten seconds without a read. Any thread. */
 public final class Traces {
     private static final int TRACES_MAX = 16;
     private static final long UNREAD_SECONDS_MAX = 10;
@@ -27,10 +27,10 @@ public final class Traces {
     }
 
     /**
-     * What a trace has by now; begins it if it is new. Blocks while there is nothing, as long as
-     * the question says.
+     * Reads a trace's events, and starts it if it is new. Without events, blocks for the requested
+     * time.
      *
-     * @throws Refused if it can't be traced
+     * @throws Refused if the request is invalid
      */
     public Traced read(ReadTrace question) throws Refused {
         return trace(question).read(question.getWaitMillis());

@@ -15,7 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Measures how busy this node is, whenever somebody asks. Blocks; on virtual threads. */
+/** Measures this node's traffic on demand. Blocks; on virtual threads. */
 public final class TrafficMeter {
     private static final int SECONDS_MAX = 60;
     private static final double NANOS_PER_SECOND = 1e9;
@@ -53,7 +53,7 @@ public final class TrafficMeter {
             long cpuNanos) {}
 
     /**
-     * Measures for as long as the question says.
+     * Measures for the requested time.
      *
      * @throws Refused if the node stops meanwhile
      */
@@ -96,7 +96,7 @@ public final class TrafficMeter {
                 .setHeapBytes(runtime.totalMemory() - runtime.freeMemory());
     }
 
-    /** A loop that has not got to it in all that time is as slow as that. */
+    /** A loop that never ran the probe is reported with the whole measurement time. */
     private static double millis(CompletableFuture<Long> delay, int seconds) {
         return delay.getNow(TimeUnit.SECONDS.toNanos(seconds)) / NANOS_PER_MILLI;
     }

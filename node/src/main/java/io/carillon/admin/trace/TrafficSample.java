@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Counts the messages of clients and topics. The more there are, the fewer it looks at, by chance;
- * each stands for those that it passes over. Any thread.
+ * Counts messages by client and topic. Under load it samples randomly, and weights each sample by
+ * the sampling rate. Any thread.
  */
 final class TrafficSample implements Watcher {
-    /** After so many it looks at half as many. */
+    /** After this many samples, the sampling rate is halved. */
     private static final int SAMPLES = 10_000;
 
-    /** So many names are told apart; the busy ones come early. */
+    /** The limit for distinct names. Busy ones appear early, so they are included. */
     private static final int NAMES_MAX = 20_000;
 
     private static final class Count {

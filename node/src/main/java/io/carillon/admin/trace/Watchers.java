@@ -9,9 +9,7 @@ import io.carillon.shard.Shards;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * All that watch this node's clients now. While there are none, event loops have nobody to tell.
- */
+/** The current watchers of this node's clients. Without any, the event loops report nothing. */
 @AnyThread
 public final class Watchers {
     private record Several(List<Watcher> each) implements Watcher {

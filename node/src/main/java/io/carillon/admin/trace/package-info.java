@@ -1,8 +1,7 @@
 /**
- * What goes on at this node, for as long as somebody looks. {@link
- * io.carillon.admin.trace.Watchers} has event loops and shards tell of packets and decisions;
- * {@link io.carillon.admin.trace.Traces} keeps those of each trace until they are read, and {@link
- * io.carillon.admin.trace.TrafficMeter} counts who is busy.
+ * Live tracing of this node. {@link io.carillon.admin.trace.Watchers} makes event loops and shards
+ * report packets and decisions. {@link io.carillon.admin.trace.Traces} buffers them for each trace,
+ * and {@link io.carillon.admin.trace.TrafficMeter} finds the busiest clients and topics.
  */
 @NullMarked
 package io.carillon.admin.trace;

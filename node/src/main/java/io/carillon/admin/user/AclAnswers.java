@@ -179,7 +179,7 @@ public record AclAnswers(
         return acl;
     }
 
-    /** A client as it would be once it is let in. */
+    /** The identity that the client would have after authentication. */
     private static Identity identity(CheckAclRequest asked) {
         return new Identity(
                 asked.getClientId(),

@@ -113,7 +113,7 @@ final class NodeFiles {
         return users;
     }
 
-    /** At this node: only what comes of it goes to the others. */
+    /** Hashes on this node, so that other nodes get only the hashes. */
     private List<String> hash(ByteString password, boolean scram) throws Refused {
         if (password.isEmpty()) {
             throw new Refused(Code.INVALID_ARGUMENT, "the password is empty");
@@ -127,9 +127,9 @@ final class NodeFiles {
     }
 
     /**
-     * Has all nodes change a user.
+     * Changes a user on all nodes.
      *
-     * @throws Refused if none has done it
+     * @throws Refused if no node did
      */
     private ChangeUserResponse change(String name, List<String> hashes) throws Refused {
         SetUser question = SetUser.newBuilder().setName(name).addAllHashes(hashes).build();
@@ -137,9 +137,9 @@ final class NodeFiles {
     }
 
     /**
-     * Asks all nodes whether they could.
+     * Checks on all nodes whether the change is possible.
      *
-     * @throws Refused if none could
+     * @throws Refused if it is possible on none
      */
     private ChangeUserResponse validate(String name) throws Refused {
         FindUsers question =

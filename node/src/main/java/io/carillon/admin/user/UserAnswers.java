@@ -90,7 +90,7 @@ public record UserAnswers(Optional<PasswordFileEdits> passwords) {
         }
     }
 
-    /** The users that are in force then, and why they are still the old ones. */
+    /** Reports the active users after the reload, and the error if it failed. */
     public ReloadedUsers reload() throws Refused {
         PasswordFile file = file();
         String error = file.reload();
