@@ -374,6 +374,17 @@ groups:
           panel: Failures / Troubled clients
           runbook: "Find the client and filter with `carillonctl denials`, then correct the filter or the rule."
 
+      - alert: CarillonClientIdConflict
+        expr: max by (job) (carillon_client_id_conflicts) > 0
+        for: 30m
+        labels:
+          severity: info
+        annotations:
+          summary: "Clients of {{ $labels.job }} share a client ID"
+          description: "The connections of at least {{ $value }} client IDs keep replacing each other."
+          panel: Failures / Troubled clients
+          runbook: "`carillonctl status` shows the IDs and addresses. Give each client its own ID."
+
       - alert: CarillonClientsDisconnected
         expr: sum by (job) (increase(carillon_disconnects_total{cause=~"protocol-error|slow-reader"}[5m])) > 0
         for: 30m

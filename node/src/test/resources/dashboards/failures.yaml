@@ -76,11 +76,12 @@ rows:
           zones: max(carillon_cluster_zones{$on})
           survives: max(carillon_cluster_survives_zone_loss{$on})
       - timeseries: Troubled clients
-        help: Consumers that acknowledge nothing, denied subscriptions, and clients that were disconnected for their own fault.
+        help: Consumers that acknowledge nothing, denied subscriptions, conflicting client IDs, and clients that were disconnected for their own fault.
         queries:
           stuck consumers: sum(carillon_consumers_stalled{$on})
           denied subscriptions: sum(increase(carillon_subscriptions_refused_total{$on,cause="not-authorized"}[$__rate_interval]))
           disconnected: sum(increase(carillon_disconnects_total{$on,cause=~"protocol-error|slow-reader"}[$__rate_interval]))
+          conflicting client IDs: max(carillon_client_id_conflicts{$on})
       - timeseries: Redundancy
         help: Nodes that the cluster lacks for cluster.replicas, and shards with a replica that is missing or not in sync.
         queries:

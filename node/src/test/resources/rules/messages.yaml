@@ -313,6 +313,8 @@ tests:
   - name: a stuck consumer, and clients that keep being denied or disconnected
     interval: 1m
     input_series:
+      - series: carillon_client_id_conflicts{job="c", node="a"}
+        values: 1x40
       - series: carillon_consumers_stalled{job="c", node="a"}
         values: 1x40
       - series: carillon_subscriptions_refused_total{job="c", node="a", cause="not-authorized"}
@@ -333,3 +335,4 @@ tests:
           - {labels: 'ALERTS{alertname="CarillonConsumerStalled", alertstate="firing", job="c", severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="CarillonSubscriptionsDenied", alertstate="firing", job="c", severity="info"}', value: 1}
           - {labels: 'ALERTS{alertname="CarillonClientsDisconnected", alertstate="firing", job="c", severity="info"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonClientIdConflict", alertstate="firing", job="c", severity="info"}', value: 1}

@@ -35,6 +35,10 @@ public enum Metric {
             GAUGE,
             "degraded",
             "1 during a rehearsal, or while the password file cannot be updated"),
+    CLIENT_ID_CONFLICTS(
+            GAUGE,
+            "client.id.conflicts",
+            "Client IDs whose connections keep replacing each other within seconds"),
     CONSUMERS_STALLED(
             GAUGE,
             "consumers.stalled",

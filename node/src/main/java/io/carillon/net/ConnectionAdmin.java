@@ -7,10 +7,12 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.net.connect.ConnectedStage;
 import io.carillon.net.connect.OpenConnections;
+import io.carillon.net.connection.ClientIdConflicts;
 import io.carillon.net.connection.ConnectionInfo;
 import io.carillon.net.connection.ConnectionState;
 import io.carillon.net.connection.DenialHistory;
 import io.carillon.net.connection.DisconnectHistory;
+import io.carillon.net.connection.UndeliverableMessages;
 import io.carillon.net.loop.EventLoopDelivery;
 import io.carillon.net.publish.PublishTarget;
 import java.util.ArrayList;
@@ -123,6 +125,15 @@ public final class ConnectionAdmin {
     /** The same of all clients, in no order. */
     public List<DisconnectHistory.Ending> endings() {
         return open.disconnectHistory().connections();
+    }
+
+    /** The client IDs whose connections keep replacing each other, the latest first. */
+    public List<ClientIdConflicts.Conflict> conflicts(long nowMillis) {
+        return open.conflicts().current(nowMillis);
+    }
+
+    public List<UndeliverableMessages.Entry> undeliverable() {
+        return open.undeliverable().entries();
     }
 
     /** Starts a search for stalled consumers. */

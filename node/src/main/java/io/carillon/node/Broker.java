@@ -174,6 +174,9 @@ public final class Broker implements AutoCloseable {
                 clients.counters(listenCounts)
                         .read(Metric.LOG_LINES_LOST, logLinesLost)
                         .read(Metric.CONSUMERS_STALLED, stalled::count)
+                        .read(
+                                Metric.CLIENT_ID_CONFLICTS,
+                                () -> connections.admin().conflicts(core.time().millis()).size())
                         .read(Metric.DEGRADED, () -> degradations(core).isEmpty() ? 0 : 1)
                         .read(
                                 Metric.SHARDS_LEADERLESS,

@@ -22,7 +22,7 @@ public final class DecisionText {
                 .build();
     }
 
-    private static String text(Reason reason, String clientId) {
+    public static String text(Reason reason, String clientId) {
         return switch (reason) {
             case QUEUE_FULL -> "dropped because the queue of " + clientId + " was full";
             case EXPIRED -> "expired while queued for " + clientId;

@@ -153,7 +153,13 @@ final class ConnectionWarnings {
                                         .above(0),
                                 "Clients disconnected for a protocol error, a limit or slow reading in the last 5 minutes: {count}.",
                                 "See the cause with carillonctl client show, then fix the client or raise the limit.")
-                        .effect("They must reconnect, and may have lost messages."));
+                        .effect("They must reconnect, and may have lost messages."),
+                notice(
+                                "CarillonClientIdConflict",
+                                metric("carillon_client_id_conflicts").above(0),
+                                "Several clients use the same client ID, and keep disconnecting each other.",
+                                "Give each client its own ID; carillonctl client show lists their addresses. If it is one client, make it close its old connection.")
+                        .effect("Each of them is offline much of the time, and misses messages."));
     }
 
     private static Signal rejected() {

@@ -51,7 +51,7 @@ final class MessageWarnings {
                                         .increase(ofHours(1))
                                         .above(0),
                                 "Messages dropped in the last hour ({subject}): {count}.",
-                                "Find the subscriber with carillonctl session list --sort bytes, and the limit or rule with carillonctl explain.")
+                                "Find a full queue with carillonctl session list --sort bytes, and the limit or rule with carillonctl explain.")
                         .effect("Subscribers have missed these messages."),
                 warning(
                                 "CarillonPublishesDenied",

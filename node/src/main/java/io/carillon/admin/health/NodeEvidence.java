@@ -1,5 +1,6 @@
 package io.carillon.admin.health;
 
+import io.carillon.admin.explain.DecisionText;
 import io.carillon.api.problem.Findings;
 import io.carillon.api.v1.Finding;
 import io.carillon.bridge.Bridges;
@@ -9,6 +10,8 @@ import io.carillon.net.StalledConsumers;
 import io.carillon.net.connection.DenialHistory;
 import io.carillon.net.connection.DenialHistory.Action;
 import io.carillon.net.connection.DisconnectHistory;
+import io.carillon.net.connection.UndeliverableMessages;
+import io.carillon.net.listen.channel.ClientAddress;
 import io.carillon.net.listen.channel.HandshakeFailures;
 import io.carillon.session.DropRecord;
 import io.carillon.shard.api.QueueKind;
@@ -78,6 +81,8 @@ public record NodeEvidence(
             case "CarillonSubscriptionsDenied" ->
                     addDenials(problem, Action.SUBSCRIBE, Duration.ofMinutes(5));
             case "CarillonClientsDisconnected" -> addDisconnects(problem);
+            case "CarillonClientIdConflict" -> addConflicts(problem);
+            case "CarillonMessagesDropped" -> addUndeliverable(problem, subject);
             case "CarillonConsumerStalled" ->
                     stalled.longest(CLIENTS_MAX)
                             .forEach(
@@ -131,6 +136,36 @@ public record NodeEvidence(
                                         DropRecord.shortened(each.clientId())
                                                 + ": "
                                                 + each.cause()));
+    }
+
+    private void addConflicts(Finding.Builder problem) {
+        connections.conflicts(clock.millis()).stream()
+                .limit(CLIENTS_MAX)
+                .forEach(
+                        each ->
+                                addClient(
+                                        problem,
+                                        each.clientId(),
+                                        "%s: taken over %d times in a row, last while connected from %s"
+                                                .formatted(
+                                                        DropRecord.shortened(each.clientId()),
+                                                        each.takeovers(),
+                                                        ClientAddress.text(each.address()))));
+    }
+
+    private void addUndeliverable(Finding.Builder problem, String reason) {
+        for (UndeliverableMessages.Entry each : connections.undeliverable()) {
+            if (each.drop().reason().label().equals(reason)) {
+                String clientId = DropRecord.shortened(each.clientId());
+                addClient(
+                        problem,
+                        clientId,
+                        "The last message, on %s, was %s"
+                                .formatted(
+                                        each.drop().topic(),
+                                        DecisionText.text(each.drop().reason(), clientId)));
+            }
+        }
     }
 
     private static void addClient(Finding.Builder problem, String clientId, String text) {

@@ -3,8 +3,10 @@ package io.carillon.net.connect;
 import io.carillon.auth.AssignedClientId;
 import io.carillon.loop.AnyThread;
 import io.carillon.net.connection.ClientConnection;
+import io.carillon.net.connection.ClientIdConflicts;
 import io.carillon.net.connection.DenialHistory;
 import io.carillon.net.connection.DisconnectHistory;
+import io.carillon.net.connection.UndeliverableMessages;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -20,6 +22,8 @@ public final class OpenConnections implements ClientConnection.Registry {
     private final Set<ClientConnection> all;
     private final Map<String, ConnectedStage> clients;
     private final DisconnectHistory disconnectHistory;
+    private final ClientIdConflicts conflicts;
+    private final UndeliverableMessages undeliverable;
     private final DenialHistory denials;
     private final StalledSockets stalled = new StalledSockets();
     private final UserQuota users;
@@ -35,6 +39,8 @@ public final class OpenConnections implements ClientConnection.Registry {
                 ConcurrentHashMap.newKeySet(),
                 new ConcurrentHashMap<>(),
                 new DisconnectHistory(),
+                new ClientIdConflicts(),
+                new UndeliverableMessages(),
                 new DenialHistory(),
                 new UserQuota(connectionsPerUserMax),
                 letIn,
@@ -45,6 +51,8 @@ public final class OpenConnections implements ClientConnection.Registry {
             Set<ClientConnection> all,
             Map<String, ConnectedStage> clients,
             DisconnectHistory disconnectHistory,
+            ClientIdConflicts conflicts,
+            UndeliverableMessages undeliverable,
             DenialHistory denials,
             UserQuota users,
             Consumer<String> letIn,
@@ -52,6 +60,8 @@ public final class OpenConnections implements ClientConnection.Registry {
         this.all = all;
         this.clients = clients;
         this.disconnectHistory = disconnectHistory;
+        this.conflicts = conflicts;
+        this.undeliverable = undeliverable;
         this.denials = denials;
         this.users = users;
         this.letIn = letIn;
@@ -63,7 +73,15 @@ public final class OpenConnections implements ClientConnection.Registry {
      */
     public OpenConnections unguarded() {
         return new OpenConnections(
-                all, clients, disconnectHistory, denials, new UserQuota(0), _ -> {}, random);
+                all,
+                clients,
+                disconnectHistory,
+                conflicts,
+                undeliverable,
+                denials,
+                new UserQuota(0),
+                _ -> {},
+                random);
     }
 
     public StalledSockets stalled() {
@@ -94,6 +112,7 @@ public final class OpenConnections implements ClientConnection.Registry {
         all.remove(connection);
         if (ending != null) {
             disconnectHistory.add(ending);
+            conflicts.add(ending);
         }
     }
 
@@ -116,6 +135,15 @@ public final class OpenConnections implements ClientConnection.Registry {
     @Override
     public DenialHistory denials() {
         return denials;
+    }
+
+    @Override
+    public UndeliverableMessages undeliverable() {
+        return undeliverable;
+    }
+
+    public ClientIdConflicts conflicts() {
+        return conflicts;
     }
 
     public DisconnectHistory disconnectHistory() {

@@ -79,6 +79,8 @@ public final class ClientConnection implements Watcher.Party {
         void closed(ClientConnection connection, DisconnectHistory.@Nullable Ending ending);
 
         DenialHistory denials();
+
+        UndeliverableMessages undeliverable();
     }
 
     public ClientConnection(
@@ -235,6 +237,7 @@ public final class ClientConnection implements Watcher.Party {
             dropHistory = ring;
         }
         DropRecord drop = ring.add(topic, qos, reason, broker.clock().millis());
+        registry.undeliverable().add(clientId(), drop);
         Watcher watcher = deliveryLoop.watcher();
         if (watcher != null) {
             watcher.decided(this, drop);

@@ -36,6 +36,7 @@ final class WarningRulesTest {
                     SubscriptionsDenied | subscriptions_refused_total:cause:not-authorized=0+1
                     ClientsDisconnected | disconnects_total:cause:protocol-error=0+1
                     PasswordsGuessed | logins_total:outcome:held-off=0+1 connects_total:outcome:refused=0+1
+                    ClientIdConflict | client_id_conflicts=1
                     ConsumerStalled | consumers_stalled=1
                     NoMajority | cluster_majority=0 ready=0 cluster_member_up:peer:n2=0 cluster_shards_without_quorum=3
                     NodeDown | cluster_member_up:peer:n2=0 peer_up:peer:n2=0 cluster_shards_under_replicated=3

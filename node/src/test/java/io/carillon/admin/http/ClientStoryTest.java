@@ -1,14 +1,18 @@
 package io.carillon.admin.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.hivemq.client.mqtt.mqtt5.Mqtt5BlockingClient;
+import com.hivemq.client.mqtt.mqtt5.Mqtt5Client;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.testing.UserClient;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -93,6 +97,47 @@ final class ClientStoryTest extends AccessFixture {
                         "user",
                         "listener"));
         send("GET client-stories/a", "").assertProblem(404, "not connected");
+    }
+
+    @Test
+    void twoDevicesWithOneClientIdShowInStatus() throws IOException {
+        String secret = device("pump");
+        List<UserClient> twins = new ArrayList<>();
+        try {
+            for (int i = 0; i < 8; i++) {
+                twins.add(new UserClient(mqtt(), "twin", "pump", secret, 0, null));
+                twins.getLast().accepted();
+            }
+            expect(0, "(?s)healthy.*CarillonClientIdConflict.*twin: taken over 7 times", "status");
+        } finally {
+            for (UserClient each : twins) {
+                each.close();
+            }
+        }
+    }
+
+    @Test
+    void statusNamesTheSubscriberForWhichAMessageWasTooLarge() throws IOException {
+        Mqtt5BlockingClient small =
+                Mqtt5Client.builder()
+                        .identifier("small")
+                        .serverAddress(mqtt())
+                        .simpleAuth()
+                        .username("small")
+                        .password(device("small").getBytes(UTF_8))
+                        .applySimpleAuth()
+                        .buildBlocking();
+        small.connectWith().restrictions().maximumPacketSize(200).applyRestrictions().send();
+        try {
+            small.subscribeWith().topicFilter("firmware/#").send();
+            small.publishWith().topic("firmware/1").payload(new byte[500]).send();
+            expect(
+                    0,
+                    "(?s)CarillonMessagesDropped.*on firmware/1, .*Maximum Packet Size of small",
+                    "status");
+        } finally {
+            small.disconnect();
+        }
     }
 
     @Test
