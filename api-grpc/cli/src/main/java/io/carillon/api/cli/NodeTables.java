@@ -40,7 +40,7 @@ final class NodeTables {
                     down ? "" : node.getShardsLed(),
                     down ? "" : node.getShardsHeld(),
                     down ? "" : Texts.bytes(node.getHeapBytes()),
-                    node.getDiskFreeBytes() == 0 ? "" : Texts.bytes(node.getDiskFreeBytes()),
+                    node.hasStarted() ? Texts.bytes(node.getDiskFreeBytes()) : "",
                     Texts.age(node.getStarted()),
                     node.getVersion(),
                     listeners(node, " "),

@@ -78,6 +78,12 @@ final class TableTest {
     }
 
     @Test
+    void norReverseTheRestOfItsLine() {
+        assertEquals("a�b�", Cell.printable("a" + (char) 0x202e + "b" + (char) 0x2067));
+        assertEquals("מים 水", Cell.printable("מים 水"));
+    }
+
+    @Test
     void norCanItInJson() {
         assertEquals(
                 "\"\\u001b\\u007f\\u0085\\u009b[2J é\"",
