@@ -38,11 +38,12 @@ public final class CarillonExtension
         return parameter.getParameter().getType() == Carillon.class;
     }
 
-    /** Synchronized by hand: the store's atomic methods differ between JUnit 5 and 6. */
+    /** Synchronized manually, because the store's atomic methods differ between JUnit 5 and 6. */
     @Override
     public synchronized Carillon resolveParameter(
             ParameterContext parameter, ExtensionContext context) {
-        Carillon broker = store(context).get(Carillon.class, Carillon.class); // or the class's
+        Carillon broker =
+                store(context).get(Carillon.class, Carillon.class); // also finds the class's broker
         if (broker == null) {
             broker = Carillon.start(settings);
             store(context).put(Carillon.class, broker);
@@ -60,7 +61,10 @@ public final class CarillonExtension
         close(context);
     }
 
-    /** Closes what was started for this very context; a store does so only from JUnit 5.13 on. */
+    /**
+     * Closes the broker of exactly this context. The store does that itself only from JUnit 5.13
+     * on.
+     */
     private void close(ExtensionContext context) {
         Carillon broker = store(context).remove(Carillon.class, Carillon.class);
         if (broker != null) {

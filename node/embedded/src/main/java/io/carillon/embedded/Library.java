@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A library that only some settings need, so that an application has to add it. Without this check
- * its lack would show as a linkage error, perhaps only when a client logs in.
+ * An optional library that an application must add for some settings. Without this check, its
+ * absence would be a linkage error, perhaps only when a client logs in.
  *
  * @param resource one of its classes
- * @param keys those that need it
+ * @param keys the keys that need it
  */
 record Library(String artifact, String resource, Pattern keys) {
     private static final String HTTP_SOURCE = "authSources\\..+\\.http\\.\\w+\\.url";
@@ -48,7 +48,7 @@ record Library(String artifact, String resource, Pattern keys) {
                             "/com/zaxxer/hikari/HikariDataSource.class",
                             Pattern.compile(POSTGRES_SOURCE)));
 
-    /** What has to be added for the key; empty if nothing has. */
+    /** Describes the libraries that the key needs and that are missing, if any. */
     static Optional<String> problem(String key) {
         List<String> missing =
                 ALL.stream()

@@ -20,19 +20,20 @@ final class Settings {
                     "http.enabled=false",
                     "node.io=nio",
                     "node.eventLoops=2",
-                    // Within usual limits of open files, of which each start would warn otherwise.
+                    // Fits the usual open-file limits, which avoids a warning at each start.
                     "mqtt.maxConnections=5000",
-                    // A breakpoint is no overload, and the heap is the application's.
+                    // A breakpoint is not overload, and the heap belongs to the application.
                     "mqtt.overload.loopDelay=off",
                     "mqtt.overload.heapPercent=off");
 
-    /** How the reader begins a problem with a setting; there is no such option here. */
+    /** The prefix of the reader's errors, which is removed because there is no such option here. */
     private static final String ORIGIN = Origin.commandLine("--set") + ": ";
 
     private Settings() {}
 
     /**
-     * Reads them, and no environment variable: a test is to run alike everywhere.
+     * Reads the settings. It ignores environment variables, so that a test behaves the same
+     * everywhere.
      *
      * @throws IllegalArgumentException with a line for each problem
      */

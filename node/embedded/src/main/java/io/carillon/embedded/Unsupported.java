@@ -3,9 +3,9 @@ package io.carillon.embedded;
 import java.util.Map;
 import java.util.Optional;
 
-/** The keys of a node that an embedded broker refuses. */
+/** The keys that an embedded broker rejects. */
 final class Unsupported {
-    /** Why, by the key or its section. */
+    /** The reasons, by key or section. */
     private static final Map<String, String> REASONS =
             Map.of(
                     "admin", "has no admin API",

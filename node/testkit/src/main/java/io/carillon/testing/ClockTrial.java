@@ -18,11 +18,11 @@ public final class ClockTrial {
 
     private ClockTrial() {}
 
-    /** Says what it is by its clock, and how long a wait takes, in milliseconds. */
+    /** Prints the time by its clock and the duration of a wait, in milliseconds. */
     public static void main(String[] words) {
         long clockMillis = System.currentTimeMillis();
         long beganNanos = System.nanoTime();
-        // Once, as it comes: a sleep would wait anew if it ended too early.
+        // A single park, because a sleep would retry if it ended early.
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS));
         long waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
         System.out.println(clockMillis + " " + waitedMillis);
@@ -56,7 +56,7 @@ public final class ClockTrial {
         }
     }
 
-    /** What is wrong with what it has said, or nothing. */
+    /** Checks the printed output; empty if it is fine. */
     static String findProblem(String words, long nowMillis) {
         if (!words.matches("-?\\d+ \\d+")) {
             return "it says " + words;
@@ -67,7 +67,7 @@ public final class ClockTrial {
             return "its clock is %d ms ahead, not %d".formatted(aheadMillis, AHEAD_MILLIS);
         }
         long waitedMillis = Long.parseLong(numbers[1]);
-        // How much longer a wait takes is up to the machine.
+        // A longer wait may just be a busy machine.
         return waitedMillis < WAIT_MILLIS / 2
                 ? "a wait of %d ms takes %d ms".formatted(WAIT_MILLIS, waitedMillis)
                 : "";

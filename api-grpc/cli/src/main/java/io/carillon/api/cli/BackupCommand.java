@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Copies a node's data, and gives a node such a copy. */
+/** Creates and restores backups of a node's data. */
 @Command(
         name = "backup",
         description = {

@@ -25,7 +25,7 @@ import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
-/** Operates a Carillon broker: what all commands have in common. */
+/** The root command, with the options that all commands share. */
 @Command(
         name = "carillonctl",
         description =
@@ -114,7 +114,7 @@ final class Carillonctl implements AutoCloseable {
         return environment;
     }
 
-    /** For the stubs of the services; connects at the first call. */
+    /** The channel for the service stubs. Connects on first use. */
     Channel calls() {
         Link open = link;
         if (open == null) {
@@ -124,11 +124,11 @@ final class Carillonctl implements AutoCloseable {
         return open.calls();
     }
 
-    /** What is given, and the rest from the context. */
+    /** The target from the options, completed from the context. */
     Target target() {
         String known = environment.getOrDefault("CARILLONCTL_CONTEXT", "");
         Target given = given("", "", false);
-        // Who names an address means that node, and not what a context has for another.
+        // An explicit address does not inherit the settings of a context for another node.
         Target all =
                 !address.isEmpty() && context.isEmpty()
                         ? given
@@ -173,7 +173,7 @@ final class Carillonctl implements AutoCloseable {
         return known.commandLine();
     }
 
-    /** Asks whoever sits at a terminal before something is lost; elsewhere {@code --yes} has to. */
+    /** Asks for confirmation before data is lost. Without a terminal, {@code --yes} is required. */
     void confirm(boolean yes, String what) {
         ask(yes, what + " cannot be undone");
     }

@@ -61,8 +61,7 @@ final class ClientFilter {
     }
 
     /**
-     * The same for the largest queues: of connections no more is looked at than whether one is
-     * there.
+     * The request for the largest queues, which can filter connections only by whether one exists.
      */
     ListLargestQueuesRequest largest(int limit) {
         if (!address.isEmpty() || !node.isEmpty() || !subscription.isEmpty()) {

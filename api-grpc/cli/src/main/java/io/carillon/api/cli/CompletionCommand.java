@@ -23,7 +23,7 @@ final class CompletionCommand {
 
     @Command(description = "For zsh.")
     void zsh() {
-        // The script loads what zsh has for completions that were written for bash.
+        // The script enables zsh's compatibility with bash completions.
         write();
     }
 

@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** The clusters that the user knows. */
+/** Commands for named connection settings. */
 @Command(
         name = "context",
         description = "Manages named connection settings in ~/.config/carillon/config.yaml.")

@@ -16,7 +16,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Says what went wrong and what to try next, and finds the exit code. */
+/** Prints an error with its next step, and chooses the exit code. */
 final class Failures implements IExecutionExceptionHandler, IParameterExceptionHandler {
     private static final int FAILED = 1;
     private static final int ARGUMENTS = 2;
@@ -25,7 +25,7 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
     private static final int NO_NODE = 5;
     private static final int TOO_LATE = 6;
 
-    /** What gRPC says of a call that was never sent. */
+    /** gRPC's marker for a call that was never sent. */
     private static final String UNREACHED = "was_still_waiting";
 
     private final Carillonctl root;

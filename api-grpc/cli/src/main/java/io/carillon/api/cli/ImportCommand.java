@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Commands that bring over what another broker has. */
+/** Commands that migrate from another broker. */
 @Command(
         name = "import",
         description = "Migrates configuration, users and state from another broker.")
@@ -32,7 +32,7 @@ final class ImportCommand {
 
     @ParentCommand Carillonctl ctl;
 
-    /** What is done with what was read. */
+    /** The options that select the steps of an import. */
     static final class Steps {
         @Option(
                 names = "--dry-run",

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * Options of a verb that lists what may be very many. Reads pages until it has enough: each request
- * for pages has {@code page_size} and {@code page_token}, each answer {@code next_page_token}.
+ * The options of a command that lists many items. It reads pages until it has enough, using the
+ * fields {@code page_size}, {@code page_token} and {@code next_page_token}.
  */
 final class Listing extends WatchOptions {
     private static final int PAGE_MAX = 1_000;
@@ -28,8 +28,8 @@ final class Listing extends WatchOptions {
         A read(Q request);
     }
 
-    /** All answers in one. */
-    @SuppressWarnings("unchecked") // each builder builds what it was made of
+    /** Merges the pages into one response. */
+    @SuppressWarnings("unchecked") // a builder builds the type that it came from
     <Q extends Message, A extends Message> A read(Carillonctl ctl, Q request, Page<Q, A> pages) {
         Message.@Nullable Builder all = null;
         String token = "";
@@ -50,12 +50,12 @@ final class Listing extends WatchOptions {
         return answer;
     }
 
-    /** How many of the largest are wanted: they come in one page. */
+    /** The number of items for a list by size, which has only one page. */
     int ofLargest() {
         return limit == 0 ? SortOrder.LARGEST_MAX : Math.min(limit, SortOrder.LARGEST_MAX);
     }
 
-    /** The same for an answer that has no further pages. */
+    /** The same for a response without further pages. */
     <A extends Message> A whole(Carillonctl ctl, A answer) {
         tellWhatIsMissing(ctl, answer, "");
         return answer;

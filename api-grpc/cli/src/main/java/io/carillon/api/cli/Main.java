@@ -18,7 +18,7 @@ public final class Main {
         PrintWriter out = writer(FileDescriptor.out);
         PrintWriter err = writer(FileDescriptor.err);
         int code = run(System.getenv(), out, err, arguments);
-        // Without waiting for the threads of the connection.
+        // Does not wait for the connection's threads.
         Runtime.getRuntime().exit(code);
     }
 
@@ -52,7 +52,7 @@ public final class Main {
                     .setExecutionExceptionHandler(failures)
                     .setCaseInsensitiveEnumValuesAllowed(true)
                     .setAbbreviatedOptionsAllowed(false)
-                    // A topic or client may be called @home: that is no file to read options from.
+                    // A topic or client ID may begin with @, which must not name an options file.
                     .setExpandAtFiles(false);
             int code = line.execute(arguments);
             if (out.checkError() && code == 0) {

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** A message to be published. It carries an argument, a file, or what comes in through a pipe. */
+/**
+ * The options of a message to publish. Its payload comes from an argument, a file or standard
+ * input.
+ */
 final class NewMessage {
     @Parameters(index = "0", paramLabel = "TOPIC", description = "Message topic.")
     String topic;

@@ -12,14 +12,14 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A password from whoever calls: asked for without an echo, or the first line of standard input. An
- * argument would be seen by all on the host, and kept by the shell.
+ * Reads a password from a prompt without echo, or from the first line of standard input. An
+ * argument would be visible to other users, and stored in the shell's history.
  */
 final class PasswordInput {
     private PasswordInput() {}
 
     static ByteString read(String user) {
-        // Null where there is no terminal, or one that says so: Java has changed its mind on that.
+        // Depending on the JDK version, the console is null or reports that it is not a terminal.
         Optional<Console> terminal =
                 Optional.ofNullable(System.console()).filter(Console::isTerminal);
         ByteString password = terminal.isPresent() ? ask(terminal.get(), user) : line(System.in);

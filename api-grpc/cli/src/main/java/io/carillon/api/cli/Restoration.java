@@ -22,12 +22,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a data directory the store of a backup. Tables, which the store never changes, are shared
- * with the backup where the file system can; all else is copied. Nothing is lost if it ends half
- * way: the directory has its former store then, or none, and the former one is a backup.
+ * Restores a backup into a data directory. Immutable table files are hard-linked where possible,
+ * and everything else is copied. An interruption loses nothing: the previous store is either still
+ * in place, or has become a backup.
  */
 final class Restoration {
-    /** Also says to a node that others may have gone on since: it does not join them with that. */
+    /**
+     * Also tells a node that the cluster may have advanced, so it must not rejoin with this data.
+     */
     private static final String NOTE = "backup";
 
     private static final Integer ROOT = 0;
@@ -39,16 +41,16 @@ final class Restoration {
     private final Path backup;
 
     /**
-     * The outcome of a restoration.
+     * The result of a restore.
      *
-     * @param replaced where the former data is, if there was any
+     * @param replaced where the previous data is, if there was any
      */
     record Done(Path dataDir, Path backup, @Nullable Path replaced, boolean isOfCluster) {}
 
     /**
-     * Nothing is done yet.
+     * Prepares a restore.
      *
-     * @param backup a name below the directory's own backups, or a path
+     * @param backup the name of one of the directory's own backups, or a path
      */
     Restoration(Path dataDir, String backup) {
         this.dataDir = dataDir.toAbsolutePath().normalize();
@@ -63,9 +65,9 @@ final class Restoration {
     }
 
     /**
-     * Does it.
+     * Restores the backup.
      *
-     * @throws Problem if it can't be done
+     * @throws Problem if that is not possible
      */
     Done run() {
         if (Files.isRegularFile(backup)
@@ -119,7 +121,9 @@ final class Restoration {
         }
     }
 
-    /** Sees that no node runs on it, and keeps one from starting: as the store itself does. */
+    /**
+     * Takes the store's own lock, which proves that no node is running and keeps one from starting.
+     */
     private static @Nullable FileChannel lock(Path directory) throws IOException {
         Path file = directory.resolve(STORE).resolve("LOCK");
         if (!Files.exists(file)) {
@@ -155,7 +159,7 @@ final class Restoration {
         give(file);
     }
 
-    /** The former store becomes a backup, beside those that the node made. */
+    /** Moves the previous store to the node's backups. */
     private Path putAside(Path store) throws IOException {
         Instant now = Instant.now();
         make(backups());
@@ -192,7 +196,7 @@ final class Restoration {
                 Files.createLink(to, from);
                 return;
             } catch (IOException | UnsupportedOperationException e) {
-                // Another disk, say.
+                // For example, on another file system.
             }
         }
         Files.copy(from, to);

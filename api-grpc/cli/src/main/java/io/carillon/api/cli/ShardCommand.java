@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** The parts that sessions and retained messages are in. */
+/** Commands for shards. */
 @Command(
         name = "shard",
         description = "Manages shards, the partitions that store sessions and retained messages.")

@@ -2,7 +2,7 @@ package io.carillon.api.cli;
 
 import picocli.CommandLine.Option;
 
-/** In what order something is listed. */
+/** The sort order of a list. */
 final class SortOrder {
     @Option(
             names = "--sort",
@@ -16,7 +16,7 @@ final class SortOrder {
         BYTES
     }
 
-    /** The nodes tell no more than so many by size. */
+    /** The most items that the nodes return by size. */
     static final int LARGEST_MAX = 1_000;
 
     boolean isBySize() {

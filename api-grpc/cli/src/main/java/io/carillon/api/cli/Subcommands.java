@@ -9,8 +9,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * All commands below the first. Only the one that is called is looked into, unless help or a
- * mistake needs the others, too: a command has to be there at once.
+ * Registers the subcommands. To start quickly, it loads only the one that is called, unless help or
+ * an error needs the others.
  */
 final class Subcommands {
     private static final String BACKUP = "backup";
@@ -202,7 +202,10 @@ final class Subcommands {
 
     private Subcommands() {}
 
-    /** Adds the command that the arguments name first; all if that is none, or needs all. */
+    /**
+     * Adds the command that the first argument names; all commands if it names none, or one that
+     * needs them.
+     */
     static void add(CommandLine line, String... arguments) {
         String first =
                 arguments.length == 0 ? "" : SHORT_NAMES.getOrDefault(arguments[0], arguments[0]);
@@ -225,7 +228,7 @@ final class Subcommands {
         }
     }
 
-    /** {@code backup NAME} needs a name, and {@code backup list} none. */
+    /** {@code backup NAME} requires a name, but {@code backup list} does not. */
     private static void makeOptional(CommandLine line, String... arguments) {
         CommandLine backup = line.getSubcommands().get(BACKUP);
         List<String> words =

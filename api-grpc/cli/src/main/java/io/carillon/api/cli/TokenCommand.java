@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Tokens to log in with. */
+/** Commands for admin tokens. */
 @Command(
         name = "token",
         description = "Manages admin API tokens, and explains those of identity providers.",

@@ -68,7 +68,7 @@ final class TopCommand implements Runnable {
         }
     }
 
-    /** Nodes, then clients, then topics, as many as there is room for. */
+    /** Nodes, then clients, then topics, as many as fit. */
     static List<String> lines(TopFrame frame, Screen screen) {
         List<String> lines = new ArrayList<>();
         lines.add("carillonctl top - " + Texts.time(frame.getTime()));

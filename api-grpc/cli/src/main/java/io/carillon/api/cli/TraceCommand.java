@@ -81,7 +81,7 @@ final class TraceCommand implements Runnable {
         }
     }
 
-    /** What a node says of the trace itself. */
+    /** Formats an event about the trace itself. */
     private static String ofTheTrace(TraceEvent event) {
         return event.getNode()
                 + " "

@@ -372,12 +372,12 @@ final class UserCommand {
         return good ? 0 : FAILED;
     }
 
-    /** Says what stands in the way before anybody types a password. */
+    /** Reports errors before the operator types a password. */
     private void check(Function<UserServiceBlockingStub, ChangeUserResponse> question) {
         try {
             noteFailures(question.apply(stub()));
         } catch (StatusRuntimeException e) {
-            // Earlier releases find all else first, and then that there is no password.
+            // Earlier releases report the missing password only after all other checks pass.
             if (e.getStatus().getCode() != Status.Code.INVALID_ARGUMENT) {
                 throw e;
             }
@@ -393,7 +393,7 @@ final class UserCommand {
         return failed == 0 ? 0 : FAILED;
     }
 
-    /** Names the nodes that can't do it, each once; returns how many. */
+    /** Reports each failed node once, and returns their number. */
     private int noteFailures(ChangeUserResponse response) {
         int failed = 0;
         for (ChangedNode node : response.getNodesList()) {

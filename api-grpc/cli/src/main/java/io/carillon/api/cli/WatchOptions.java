@@ -3,7 +3,7 @@ package io.carillon.api.cli;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
-/** Options of a verb that only looks: it may look again and again. */
+/** The options of a read-only command, which can repeat. */
 class WatchOptions {
     private static final String CLEAR = "\033[H\033[J";
 
@@ -16,7 +16,7 @@ class WatchOptions {
             description = "Refresh at this interval (default: 2 seconds).")
     double seconds;
 
-    /** Looks once, or until the user ends it. */
+    /** Runs once, or repeatedly until interrupted. */
     final void run(Carillonctl ctl, Runnable look) {
         if (seconds <= 0) {
             look.run();

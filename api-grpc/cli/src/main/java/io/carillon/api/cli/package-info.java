@@ -1,6 +1,6 @@
 /**
- * {@code carillonctl}. Begin with {@link io.carillon.api.cli.Carillonctl}; each noun is a class,
- * and each of its verbs a method that calls the admin API and shows the answer.
+ * {@code carillonctl}. Start with {@link io.carillon.api.cli.Carillonctl}. Each noun is a class,
+ * and each verb is a method that calls the admin API and prints the response.
  */
 @NullMarked
 package io.carillon.api.cli;

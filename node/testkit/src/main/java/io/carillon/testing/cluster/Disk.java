@@ -28,7 +28,7 @@ public final class Disk implements AutoCloseable {
 
     private Disk(Path folder) {
         outerImage = folder.resolve(IMAGE);
-        // Whose they are is told by the names, should this process be killed.
+        // The names contain the process ID, for cleanup if this process is killed.
         long pid = ProcessHandle.current().pid();
         outer = folder.resolve(OUTER + pid);
         innerImage = outer.resolve("disk.img");
@@ -65,7 +65,7 @@ public final class Disk implements AutoCloseable {
 
     private static void make(Path image, String size) {
         Commands.run("truncate", "-s", size, image.toString());
-        // All inodes now: else the system goes on writing to the disk by itself.
+        // Initializes all inodes now; otherwise the kernel keeps writing in the background.
         Commands.run("mkfs.ext4", "-q", "-F", "-E", "lazy_itable_init=0", image.toString());
     }
 
@@ -73,18 +73,18 @@ public final class Disk implements AutoCloseable {
         Commands.run("mount", "-o", "loop", innerImage.toString(), inner.toString());
     }
 
-    /** Where files can be put. */
+    /** The mount point. */
     public Path folder() {
         return inner;
     }
 
-    /** Writes to the system's memory work from now on, and a sync waits. */
+    /** From now on, writes reach the page cache, but a sync blocks. */
     public void hang() {
         hangs = true;
         Commands.run("fsfreeze", "-f", outer.toString());
     }
 
-    /** It hangs no more. */
+    /** Undoes {@link #hang}. */
     public void resume() {
         if (hangs) {
             Commands.run("fsfreeze", "-u", outer.toString());
@@ -92,7 +92,7 @@ public final class Disk implements AutoCloseable {
         }
     }
 
-    /** Nothing more can be written to it. */
+    /** Fills the disk. */
     public void fill() {
         try {
             long bytes = Files.getFileStore(inner).getUsableSpace();
@@ -113,13 +113,13 @@ public final class Disk implements AutoCloseable {
         FileSystemShutdown.of(outer);
     }
 
-    /** What was not synced is lost, as if the power had failed. The node has ended before. */
+    /** Discards unsynced writes, as in a power failure. The node must have stopped. */
     public void loseUnsynced() {
         FileSystemShutdown.of(inner);
         remount();
     }
 
-    /** It is well again, with what it had. The node has ended before. */
+    /** Repairs the disk and keeps its content. The node must have stopped. */
     public void repair() {
         resume();
         remount();
@@ -142,7 +142,7 @@ public final class Disk implements AutoCloseable {
         mountInner();
     }
 
-    /** Takes it away with all that is on it; the node should have ended. */
+    /** Removes the disk and its content. The node should have stopped. */
     @Override
     public void close() {
         Commands.attempt("fsfreeze", "-u", outer.toString());
@@ -154,7 +154,7 @@ public final class Disk implements AutoCloseable {
         }
     }
 
-    /** What an outer disk is in, unless it is mounted still. */
+    /** Deletes the image of an outer disk, unless it is still mounted. */
     static void deleteImage(Path outer) {
         try {
             boolean mounted =

@@ -21,7 +21,7 @@ final class FileSystemShutdown {
 
     private FileSystemShutdown() {}
 
-    /** The file system whose root is that folder: all of its reads and writes fail from now on. */
+    /** Shuts down the file system mounted at that directory. All its reads and writes then fail. */
     @SuppressWarnings("restricted")
     static void of(Path root) {
         Linker linker = Linker.nativeLinker();

@@ -10,7 +10,10 @@ import java.util.List;
  * @param prefix what starts a program there: it is followed by the program and its arguments
  */
 public record Host(String address, String member, List<String> prefix) {
-    /** At which only programs of this host reach it: a network of its own has a loopback, too. */
+    /**
+     * An address that only this host's programs can reach. A network namespace has its own
+     * loopback.
+     */
     String loopback() {
         return address.startsWith("127.") ? address : "127.0.0.1";
     }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * Removes the nodes, disks and networks of processes that were killed before they could clean up.
- * The name of each holds the id of the process that made it.
+ * Each name contains the ID of the process that created it.
  */
 public final class Leftovers {
     private static final String STARTED_BY = "-Dcarillon.startedBy=";
@@ -28,16 +28,16 @@ public final class Leftovers {
 
     private Leftovers() {}
 
-    /** What the command line of a node has, so that it is known for this process's. */
+    /** The tag in a node's command line that identifies this process as its owner. */
     public static String ownerTag() {
         return STARTED_BY + ProcessHandle.current().pid();
     }
 
-    /** Takes away all that nobody owns any more; what can't be is told. */
+    /** Removes everything whose owner has ended, and logs what it cannot remove. */
     public static void clear() {
         List<Path> disks = disks();
         for (Path disk : disks) {
-            // Nothing ends that waits for it.
+            // A process that waits for a frozen disk cannot end.
             Commands.attempt("fsfreeze", "-u", disk.toString());
         }
         nodes();
@@ -81,11 +81,11 @@ public final class Leftovers {
         try {
             return Files.readString(Path.of("/proc/" + pid + "/cmdline"));
         } catch (IOException e) {
-            return ""; // It has ended, or is not ours to know.
+            return ""; // It has ended, or we may not inspect it.
         }
     }
 
-    /** Mounted ones, each after that which it is in. */
+    /** The mounted disks, each after the one that contains it. */
     private static List<Path> disks() {
         List<String> points = new ArrayList<>();
         try (Stream<String> mounts = Files.lines(Path.of("/proc/mounts"))) {
@@ -108,7 +108,7 @@ public final class Leftovers {
         }
     }
 
-    /** Those of that kind whose process is no more. */
+    /** The names of that kind whose process has ended. */
     private static List<String> orphans(List<String> names, Pattern kind) {
         return names.stream()
                 .filter(

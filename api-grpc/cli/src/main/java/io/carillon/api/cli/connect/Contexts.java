@@ -14,22 +14,22 @@ import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * The clusters that a user calls, by names, in {@code ~/.config/carillon/config.yaml}.
+ * The named connection settings in {@code ~/.config/carillon/config.yaml}.
  *
- * @param current the name of the one that is called if no other is asked for; empty for none
+ * @param current the default context; empty for none
  */
 public record Contexts(Path file, String current, Map<String, Target> targets) {
     private static final String CURRENT = "current";
     private static final String CONTEXTS = "contexts";
 
-    /** Contexts, one of them, and its settings. */
+    /** The levels: all contexts, one context, and its settings. */
     private static final int DEPTH_MAX = 3;
 
     public Contexts {
         targets = new LinkedHashMap<>(targets);
     }
 
-    /** Reads the user's file; no contexts if there is none. */
+    /** Reads the user's file. A missing file has no contexts. */
     public static Contexts read(Map<String, String> environment) {
         String folder =
                 environment.getOrDefault(
@@ -48,10 +48,10 @@ public record Contexts(Path file, String current, Map<String, Target> targets) {
     }
 
     /**
-     * The contexts of a file's text.
+     * Parses a file's text.
      *
      * @throws YamlEngineException if it is not YAML
-     * @throws Problem if a setting is not one
+     * @throws Problem if a setting is invalid
      */
     static Contexts parse(Path file, String text) {
         LoadSettings settings = LoadSettings.builder().build();
@@ -71,7 +71,7 @@ public record Contexts(Path file, String current, Map<String, Target> targets) {
         return new Contexts(file, Target.text(root.get(CURRENT)), targets);
     }
 
-    /** The loader takes some of the stack for each level. */
+    /** The loader is recursive, so deep nesting could overflow the stack. */
     private static void checkDepth(Iterable<Event> events) {
         int depth = 0;
         for (Event event : events) {
@@ -113,13 +113,13 @@ public record Contexts(Path file, String current, Map<String, Target> targets) {
                                 : "; known contexts: " + String.join(", ", targets.keySet())));
     }
 
-    /** The same with another current one. */
+    /** A copy with another current context. */
     public Contexts using(String name) {
         find(name);
         return new Contexts(file, name, targets);
     }
 
-    /** The same with a context added, or changed where settings are given; the first is used. */
+    /** A copy with a context added or updated. The first context becomes the current one. */
     public Contexts with(String name, Target target) {
         Contexts changed = new Contexts(file, current.isEmpty() ? name : current, targets);
         changed.targets.merge(name, target, (known, given) -> given.or(known));

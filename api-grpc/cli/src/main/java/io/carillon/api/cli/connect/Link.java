@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** A connection to a node, with what the caller proves itself with. */
+/** An authenticated connection to a node. */
 public final class Link implements AutoCloseable {
     /** For a call that may take longer than --timeout. */
     public static final CallOptions.Key<Integer> TIMEOUT_SECONDS_MIN =
@@ -45,8 +45,8 @@ public final class Link implements AutoCloseable {
     /**
      * Connects.
      *
-     * @param target with a whole address
-     * @param timeoutSeconds for each call that has one answer
+     * @param target with a complete address
+     * @param timeoutSeconds for each unary call
      */
     public static Link open(Target target, Map<String, String> environment, int timeoutSeconds) {
         ManagedChannel channel = channel(target, environment);
@@ -63,7 +63,7 @@ public final class Link implements AutoCloseable {
         }
     }
 
-    /** For the stubs of the services. */
+    /** The channel for the service stubs. */
     public Channel calls() {
         return calls;
     }

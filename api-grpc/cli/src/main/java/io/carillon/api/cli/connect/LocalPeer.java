@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * Finds the user whose program has answered a call on this host: it may hold the port that a node
- * had, and pass calls on to one that lives.
+ * Finds the local user whose process answered a call. Another user's process might have taken a
+ * node's port, and could forward the token to a running node.
  */
 final class LocalPeer implements ClientInterceptor {
     private static final int ROOT = 0;
@@ -48,9 +48,9 @@ final class LocalPeer implements ClientInterceptor {
     }
 
     /**
-     * Sees to it that nobody is shown a token who could not read it.
+     * Ensures that a token is sent only to a user who could read its file.
      *
-     * @throws Problem if the other end is not of its owner, of this user or of root
+     * @throws Problem unless the peer runs as the file's owner, this user or root
      */
     void checkMayRead(Path file) {
         try {

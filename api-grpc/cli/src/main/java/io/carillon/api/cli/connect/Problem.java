@@ -1,7 +1,7 @@
 package io.carillon.api.cli.connect;
 
 /**
- * Something that the caller can mend; the message names the cause and the next step. No stack
+ * An error that the user can fix. The message names the cause and the next step. Has no stack
  * trace.
  */
 public final class Problem extends RuntimeException {
@@ -9,7 +9,7 @@ public final class Problem extends RuntimeException {
 
     private final Kind kind;
 
-    /** The kinds of problem that scripts tell apart by the exit code. */
+    /** The kinds of error, which have different exit codes. */
     public enum Kind {
         FAILED,
         WRONG_ARGUMENTS,

@@ -9,21 +9,21 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node to call, and how. Settings that are not given are empty.
+ * A node and its connection settings. Absent settings are empty.
  *
- * @param address HOST:PORT, or HOST for the port that nodes have unless they are told another
- * @param tokenFile that holds a bearer token
- * @param ca PEM file of the authority that signed the node's certificate; the system's if empty
- * @param certificate PEM file of the caller's certificate
- * @param key PEM file of its private key
- * @param tls true also if a file for it is given
+ * @param address HOST:PORT, or HOST for the default port
+ * @param tokenFile a file with a bearer token
+ * @param ca the PEM file of the CA of the node's certificate; the system's trust store if empty
+ * @param certificate the PEM file of the client certificate
+ * @param key the PEM file of its key
+ * @param tls also true if any TLS file is given
  */
 public record Target(
         String address, String tokenFile, String ca, String certificate, String key, boolean tls) {
     private static final String HOST = "127.0.0.1";
     private static final int PORT = 9883;
 
-    /** Without the brackets that keep its colons from that of the port. */
+    /** An IPv6 address without brackets. */
     private static final Pattern IPV6 = Pattern.compile("[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*");
 
     static final Target NONE = new Target("", "", "", "", "", false);
@@ -41,7 +41,7 @@ public record Target(
         }
     }
 
-    /** These settings where they are given, and those of the other elsewhere. */
+    /** These settings, completed from the other target. */
     public Target or(Target other) {
         return new Target(
                 address.isEmpty() ? other.address : address,
@@ -52,7 +52,7 @@ public record Target(
                 tls || other.tls);
     }
 
-    /** The same, also for calls from another folder. */
+    /** A copy with absolute paths. */
     public Target withWholePaths() {
         return new Target(
                 address, whole(tokenFile), whole(ca), whole(certificate), whole(key), tls);
@@ -63,9 +63,9 @@ public record Target(
     }
 
     /**
-     * The same with an address that is whole: without one the node of this host is meant.
+     * A copy with host and port filled in. The default is the local node.
      *
-     * @throws Problem if it is a URL
+     * @throws Problem if the address is a URL
      */
     public Target complete() {
         if (address.startsWith("http:") || address.startsWith("https:")) {
@@ -81,7 +81,7 @@ public record Target(
         return new Target(hasPort ? host : host + ":" + PORT, tokenFile, ca, certificate, key, tls);
     }
 
-    /** True if the node is on this host, as far as the address tells. */
+    /** True if the address is a loopback address. */
     boolean isThisHost() {
         return address.startsWith("127.")
                 || address.startsWith("localhost:")
@@ -113,7 +113,7 @@ public record Target(
     }
 
     /**
-     * A plain value of the file as text; empty if there is none.
+     * A scalar of the file as text; empty if absent.
      *
      * @throws Problem if it is a list or a map
      */

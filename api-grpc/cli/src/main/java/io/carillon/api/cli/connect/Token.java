@@ -21,13 +21,13 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds the token to call with. */
+/** Finds the token for a call. */
 final class Token {
     private static final String VARIABLE = "CARILLONCTL_TOKEN";
 
     private Token() {}
 
-    /** The one that is given; or for a node on this host the one that its folder holds. */
+    /** The configured token, or else the local token of a node on this host. */
     static Optional<String> find(Target target, Channel plain, Map<String, String> environment) {
         if (!target.tokenFile().isEmpty()) {
             return Optional.of(read(Path.of(target.tokenFile())));
@@ -42,8 +42,8 @@ final class Token {
     }
 
     /**
-     * Asks the node where its token is: it tells whoever calls from its host. No other file than
-     * such a one is read, and it is sent to nobody else: anybody may have taken the port.
+     * Asks the local node for the path of its token. Any process might own the port, so only a
+     * token file is read, and it is sent only to a peer that could read it.
      */
     private static Optional<String> local(Channel plain) {
         LocalPeer peer = new LocalPeer();
@@ -91,10 +91,10 @@ final class Token {
         }
     }
 
-    /** The token alone: a file's content often comes with a mark before it and a line end. */
+    /** Strips a byte order mark and the line ending. */
     private static String token(String text, String source) {
         String token = (text.startsWith("\uFEFF") ? text.substring(1) : text).strip();
-        // A header can't hold anything else, and what sends it would write it to the log.
+        // A header cannot contain other characters, and gRPC would log the invalid token.
         if (token.chars().anyMatch(each -> each < ' ' || each > '~')) {
             throw new Problem(
                     "invalid token in " + source + ": expected a single line of ASCII characters");
@@ -113,7 +113,7 @@ final class Token {
                 }
             }
         } catch (InvalidProtocolBufferException e) {
-            // What can't be read tells nothing.
+            // Unreadable details are ignored.
         }
         return ErrorInfo.getDefaultInstance();
     }

@@ -11,17 +11,17 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
-/** Finds out why no node answers: it may run, and one of both sides not speak TLS. */
+/** Diagnoses why a node does not respond. It may be running, with TLS enabled on only one side. */
 public final class Unanswered {
     private static final int WAIT_MILLIS = 2_000;
 
     private Unanswered() {}
 
     /**
-     * What the caller can do about it, in a sentence.
+     * The next step, in one sentence.
      *
-     * @param target with a whole address
-     * @param error of the call
+     * @param target with a complete address
+     * @param error the call's failure
      */
     public static String nextStep(Target target, Throwable error) {
         String address = target.address();
@@ -54,7 +54,7 @@ public final class Unanswered {
         }
     }
 
-    /** True if what listens there answers a TLS handshake, whoever signed its certificate. */
+    /** True if the listener completes a TLS handshake, whoever signed its certificate. */
     static boolean speaksTls(String address) {
         URI uri = URI.create("tls://" + address);
         try (Socket plain = new Socket()) {

@@ -1,4 +1,4 @@
-/** Which node is called, and with what the caller proves itself. */
+/** Selects the node to call, and the credentials. */
 @NullMarked
 package io.carillon.api.cli.connect;
 

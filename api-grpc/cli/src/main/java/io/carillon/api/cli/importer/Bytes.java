@@ -4,14 +4,14 @@ import com.google.protobuf.ByteString;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
-/** Fields of binary files, whose lengths are checked before anything is allocated for them. */
+/** Reads fields of binary files, and checks their lengths before allocating. */
 public final class Bytes {
     private Bytes() {}
 
     /**
-     * The next bytes, not copied.
+     * The next bytes, without copying.
      *
-     * @throws BufferUnderflowException if there are not so many
+     * @throws BufferUnderflowException if too few remain
      */
     public static ByteBuffer take(ByteBuffer in, int length) {
         if (length < 0 || length > in.remaining()) {

@@ -16,15 +16,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes {@code carillon.yaml} and the files that it names. Replaces none: they may have been
- * edited since.
+ * Writes {@code carillon.yaml} and the files that it names. It never overwrites, because files may
+ * have been edited.
  */
 public final class ConfigFolder {
     private static final String KIND = "file";
 
     private ConfigFolder() {}
 
-    /** Without a folder it only says that nothing is written. */
+    /** Without a directory, it only reports that nothing is written. */
     public static void write(ImportPlan plan, @Nullable Path folder, boolean dryRun) {
         // Importing only the state grants no access, so nothing is refused then.
         if (plan.restrictions().report(folder == null ? Outcome.LEFT_OUT : Outcome.REFUSED)) {
@@ -66,7 +66,7 @@ public final class ConfigFolder {
         return texts;
     }
 
-    /** Keys with dots as sections within sections. */
+    /** Converts dotted keys to nested sections. */
     private static Map<String, Object> tree(Map<String, Object> settings) {
         Map<String, Object> tree = new TreeMap<>();
         Map<String, Map<String, Object>> sections = new TreeMap<>();
@@ -107,8 +107,8 @@ public final class ConfigFolder {
             }
             if (!dryRun) {
                 Path folder = Files.createDirectories(Objects.requireNonNull(file.getParent()));
-                // Only its owner can read a temporary file, and no half of one is taken for an
-                // edited file later.
+                // A temporary file is private, and the rename keeps a partial file from looking
+                // like an edited one.
                 Files.move(Files.write(Files.createTempFile(folder, name, ".part"), bytes), file);
             }
             findings.imported(KIND, name);

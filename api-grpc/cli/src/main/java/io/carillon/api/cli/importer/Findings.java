@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What comes over and what does not: a line for each kind of thing, outcome and reason. */
+/** The import report: one line for each kind of item, outcome and reason. */
 public final class Findings {
     public static final int NAMES_MAX = 100;
 
@@ -26,7 +26,7 @@ public final class Findings {
         add(kind, name, Outcome.IMPORTED, "");
     }
 
-    /** It comes over, and means something else here. */
+    /** The item is imported, but behaves differently here. */
     public void changed(String kind, String name, String how) {
         add(kind, name, Outcome.CHANGED, how);
     }
@@ -54,7 +54,7 @@ public final class Findings {
         add(kind, name, outcome, reason, 1);
     }
 
-    /** Counts several things under one name, such as the messages of a client. */
+    /** Counts several items under one name, such as a client's messages. */
     void add(String kind, String name, Outcome outcome, String reason, long count) {
         add(new Key(kind, outcome, reason, Effect.NONE), name, count);
     }
@@ -80,7 +80,7 @@ public final class Findings {
         refusals += key.outcome() == Outcome.REFUSED ? count : 0;
     }
 
-    /** How many things can come over once a cause is mended. */
+    /** The number of items that can be imported once their cause is fixed. */
     public long refusals() {
         return refusals;
     }

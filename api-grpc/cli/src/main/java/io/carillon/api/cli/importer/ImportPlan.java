@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** All that was read of another broker, in Carillon's terms. Readers add to its collections. */
+/** Everything read from another broker, in Carillon's terms. Readers add to its collections. */
 public final class ImportPlan {
 
     private final Findings findings = new Findings();
@@ -42,7 +42,7 @@ public final class ImportPlan {
         return findings;
     }
 
-    /** Values by the keys of the configuration. */
+    /** The settings by configuration key. */
     public Map<String, Object> settings() {
         return settings;
     }
@@ -74,7 +74,7 @@ public final class ImportPlan {
         return !sessions.isEmpty() || !retained.isEmpty() || !bans.isEmpty();
     }
 
-    /** The state is that of these bytes: the broker remembers an import by their digest. */
+    /** Records the source of the state. The broker recognizes a repeated import by its digest. */
     public void stateFrom(ByteBuffer source) {
         digest = HexFormat.of().formatHex(sha256(source.duplicate()), 0, 16);
     }

@@ -8,7 +8,10 @@ import com.google.gson.JsonParser;
 import java.util.List;
 import java.util.Objects;
 
-/** Fields of JSON objects. One of another type is a {@link JsonParseException} that names it. */
+/**
+ * Reads the fields of JSON objects. A field of the wrong type throws a {@link JsonParseException}
+ * that names it.
+ */
 public final class Json {
     private Json() {}
 
@@ -68,7 +71,7 @@ public final class Json {
         };
     }
 
-    /** The first line of what the library says, without its advice to programmers. */
+    /** The first line of the library's message, without its advice to programmers. */
     public static String cause(JsonParseException error) {
         Throwable cause = Objects.requireNonNullElse(error.getCause(), error);
         String line = String.valueOf(cause.getMessage()).lines().findFirst().orElse("");

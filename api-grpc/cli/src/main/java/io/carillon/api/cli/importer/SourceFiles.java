@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Reads the files of another broker; what can't be read is a {@link Problem}. */
+/** Reads another broker's files. An unreadable file throws a {@link Problem}. */
 public final class SourceFiles {
     private SourceFiles() {}
 

@@ -38,7 +38,7 @@ public final class StateUpload {
     private static final int CALL_BYTES = 512 << 10;
     private static final int PART_MESSAGES_MAX = 4_096;
 
-    /** With what is in flight beside it, a call stays below the 16 MiB of the admin API. */
+    /** Keeps a call below the admin API's 16 MiB, including the messages in flight. */
     private static final int MESSAGE_BYTES_MAX = 8 << 20;
 
     private static final String TOO_LARGE = "messages of more than 8 MiB are not imported";
@@ -58,7 +58,7 @@ public final class StateUpload {
         this.dryRun = dryRun;
     }
 
-    /** Says that the state stays where it is. */
+    /** Reports that the state is not imported. */
     public static void skip(ImportPlan plan) {
         reportAll(plan, Outcome.LEFT_OUT, "skipped because of --no-state");
     }
@@ -143,7 +143,7 @@ public final class StateUpload {
         }
     }
 
-    /** The session with as many messages from there on as make a call. */
+    /** The session with as many messages from that offset as fit into one call. */
     private static ImportedSession part(
             ImportedSession head, List<ImportedMessage> queue, int from) {
         ImportedSession.Builder part = head.toBuilder().setQueueOffset(from);

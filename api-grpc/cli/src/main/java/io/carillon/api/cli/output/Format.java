@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 public enum Format {
     /** For people. */
     TABLE,
-    /** The same with all columns, and nothing cut. */
+    /** A table with all columns, and nothing truncated. */
     WIDE,
-    /** As protocol buffers are written in JSON: 64-bit numbers are strings. */
+    /** The protobuf JSON mapping, in which 64-bit numbers are strings. */
     JSON,
     YAML;
 
@@ -23,7 +23,7 @@ public enum Format {
             new GsonBuilder().setObjectToNumberStrategy(ToNumberPolicy.LONG_OR_DOUBLE).create();
     private static final Pattern CONTROLS = Pattern.compile("[\\x7f-\\x9f]");
 
-    /** For programs: all fields are there, so that a path always leads somewhere. */
+    /** Includes fields with default values, so that a script's path always exists. */
     String write(Message message, boolean oneLine) {
         JsonFormat.Printer printer = JsonFormat.printer().alwaysPrintFieldsWithNoPresence();
         try {
@@ -35,13 +35,13 @@ public enum Format {
             }
             Object tree = TREES.fromJson(printer.print(message), Object.class);
             String yaml = YamlText.document(tree, oneLine);
-            return yaml.substring(0, yaml.length() - 1); // whoever prints it ends the line
+            return yaml.substring(0, yaml.length() - 1); // the caller adds the line ending
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("each message of the API has a JSON form", e);
         }
     }
 
-    /** Terminals obey U+0080 to U+009F as they do ESC, which JSON escapes by itself. */
+    /** Terminals interpret U+0080 to U+009F like ESC, but JSON escapes only ESC. */
     public static String escaped(String json) {
         return CONTROLS.matcher(json)
                 .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)));

@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
- * The whole terminal, for a view that changes. Gives the terminal back as it was, however the
- * process ends, but for SIGKILL. The key q ends the process.
+ * Takes over the terminal for a live view, and restores it on any exit except SIGKILL. The key q
+ * ends the process.
  */
 public final class FullScreen implements AutoCloseable {
     private static final String ENTER = "\033[?1049h\033[?25l";
@@ -25,7 +25,7 @@ public final class FullScreen implements AutoCloseable {
         this.settings = settings;
     }
 
-    /** Takes the terminal. */
+    /** Takes over the terminal. */
     public static FullScreen open(Output output) {
         FullScreen screen = new FullScreen(output, stty("-g"));
         Runtime.getRuntime().addShutdownHook(new Thread(screen::close, "terminal"));
@@ -35,7 +35,7 @@ public final class FullScreen implements AutoCloseable {
         return screen;
     }
 
-    /** Shows lines that are made for the size that the terminal has now. */
+    /** Shows lines that are rendered for the terminal's current size. */
     public void show(Function<Screen, List<String>> lines) {
         if (open.get()) {
             output.frame(lines.apply(output.screen().resized(stty("size"))));
@@ -60,7 +60,7 @@ public final class FullScreen implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            // Then there are no keys: Ctrl-C still ends it.
+            // Keys then do not work, but Ctrl-C does.
         }
     }
 

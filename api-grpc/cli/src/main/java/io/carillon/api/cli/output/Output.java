@@ -5,7 +5,7 @@ import io.carillon.api.cli.connect.Problem;
 import java.io.PrintWriter;
 import java.util.List;
 
-/** Writes answers. One thread. */
+/** Writes the output of commands. One thread. */
 public final class Output {
     public static final String UNWRITABLE =
             "cannot write to standard output, so the output is incomplete; check the disk or pipe";
@@ -18,7 +18,7 @@ public final class Output {
     /**
      * Writes to {@code out}.
      *
-     * @param notes for what is not part of an answer
+     * @param notes for text that is not part of the result
      */
     public Output(PrintWriter out, PrintWriter notes, Screen screen, Format format) {
         this.out = out;
@@ -35,7 +35,7 @@ public final class Output {
         return format.isForPeople();
     }
 
-    /** Writes an answer: as tables with an empty line between them, or whole. */
+    /** Writes a response as tables separated by empty lines, or as JSON or YAML. */
     public void show(Message answer, Table... tables) {
         if (!format.isForPeople()) {
             out.println(format.write(answer, false));
@@ -52,18 +52,18 @@ public final class Output {
         flush();
     }
 
-    /** Writes one of many answers, as they come. */
+    /** Writes one response of a stream. */
     public void event(Message answer, String line) {
         out.println(format.isForPeople() ? line : format.write(answer, true));
         flush();
     }
 
-    /** Writes that something is done. */
+    /** Reports a completed action. */
     public void done(Message answer, String sentence) {
         event(answer, sentence);
     }
 
-    /** Writes bytes as they are. */
+    /** Writes text unchanged. */
     public void raw(String text) {
         out.print(text);
         flush();
@@ -75,13 +75,13 @@ public final class Output {
         }
     }
 
-    /** Tells people something beside the answer. */
+    /** Writes a note for people, separately from the result. */
     public void note(String sentence) {
         notes.println(sentence);
         notes.flush();
     }
 
-    /** Replaces what is on the terminal by these lines; elsewhere writes them below the last. */
+    /** Replaces the terminal's content with these lines. Without a terminal, appends them. */
     public void frame(List<String> lines) {
         if (!screen.terminal()) {
             lines.forEach(out::println);

@@ -1,8 +1,8 @@
 package io.carillon.api.cli.output;
 
 /**
- * Shows the progress of a long operation: a bar on a terminal, a line for each change elsewhere.
- * What is to be done may grow on the way.
+ * Shows the progress of a long operation: a bar on a terminal, otherwise a line per change. The
+ * total may grow meanwhile.
  */
 public final class Progress implements AutoCloseable {
     private static final int WIDTH = 30;
@@ -36,7 +36,7 @@ public final class Progress implements AutoCloseable {
                 "\r[" + "█".repeat(full) + "·".repeat(WIDTH - full) + "] " + sentence + "\033[K");
     }
 
-    /** Leaves the bar as it is, and goes on below it. */
+    /** Leaves the bar, and continues below it. */
     @Override
     public void close() {
         if (output.screen().terminal() && !last.isEmpty()) {

@@ -6,7 +6,7 @@ import java.util.Map;
  * The terminal, file or pipe that output goes to.
  *
  * @param terminal false for a file or a pipe
- * @param columns that a line has; as many as it needs where there is no terminal
+ * @param columns the line width; unlimited without a terminal
  */
 public record Screen(boolean terminal, int rows, int columns, boolean colours) {
     /** Set by the launcher if its output is a terminal: rows and columns. */
@@ -15,7 +15,7 @@ public record Screen(boolean terminal, int rows, int columns, boolean colours) {
     private static final Screen NONE =
             new Screen(false, Integer.MAX_VALUE, Integer.MAX_VALUE, false);
 
-    /** The screen that the launcher has seen. */
+    /** The screen that the launcher detected. */
     public static Screen of(Map<String, String> environment) {
         String[] size = environment.getOrDefault(VARIABLE, "").split(" ", 2);
         if (size.length != 2) {
@@ -27,7 +27,7 @@ public record Screen(boolean terminal, int rows, int columns, boolean colours) {
         return sized(size, colours);
     }
 
-    /** The same at another size, as {@code stty size} prints it. */
+    /** A copy with another size, in the format of {@code stty size}. */
     public Screen resized(String size) {
         String[] parts = size.strip().split(" ", 2);
         return parts.length == 2 ? sized(parts, colours) : this;
@@ -37,7 +37,7 @@ public record Screen(boolean terminal, int rows, int columns, boolean colours) {
         try {
             int rows = Integer.parseInt(size[0]);
             int columns = Integer.parseInt(size[1]);
-            // Some terminals don't know their size and say 0.
+            // Some terminals report an unknown size as 0.
             return new Screen(true, rows > 0 ? rows : 24, columns > 0 ? columns : 80, colours);
         } catch (NumberFormatException e) {
             return NONE;

@@ -26,7 +26,7 @@ public final class Table {
         this.titles = List.of(titles);
     }
 
-    /** Names and what belongs to them, without titles. */
+    /** A table of names and values, without titles. */
     public static Table details() {
         return new Table("", "!");
     }
@@ -40,7 +40,7 @@ public final class Table {
         return this;
     }
 
-    /** Adds a row to details, unless there is nothing to tell. */
+    /** Adds a row to a details table, unless the value is empty. */
     public Table add(String name, Object value) {
         return Cell.of(value).text().isEmpty()
                 ? this
@@ -51,7 +51,7 @@ public final class Table {
         return rows.isEmpty();
     }
 
-    /** The lines. */
+    /** Renders the table. */
     public List<String> lines(Screen screen, boolean wide) {
         List<Integer> shown =
                 new ArrayList<>(
@@ -77,7 +77,7 @@ public final class Table {
         return lines;
     }
 
-    /** Leaves out such columns, the last first, until the others fit. */
+    /** Omits matching columns, the last first, until the others fit. */
     private void leaveOut(List<Integer> shown, int columns, IntPredicate such) {
         long total = total(shown.stream().mapToInt(this::width).toArray());
         for (int i = shown.size() - 1; i >= 0 && total > columns; i--) {
@@ -101,7 +101,10 @@ public final class Table {
         return width;
     }
 
-    /** Takes from the widest column, and again, until all fit; at last from those kept whole. */
+    /**
+     * Repeatedly narrows the widest column until all fit. Columns marked as whole are narrowed
+     * last.
+     */
     private void fit(List<Integer> shown, int[] widths, int columns) {
         for (boolean whole : new boolean[] {false, true}) {
             while (total(widths) > columns) {

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Values as people read them. */
+/** Formats values for people. */
 public final class Texts {
     private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
     private static final long MINUTE = 60;
@@ -44,7 +44,7 @@ public final class Texts {
         return bytes((double) bytes);
     }
 
-    /** Messages a second and the like: 0.5, 12, 3.4k. */
+    /** A rate, such as 0.5, 12 or 3.4k. */
     public static String rate(double perSecond) {
         if (perSecond < 10) {
             return perSecond == 0 ? "0" : String.format(Locale.ROOT, "%.1f", perSecond);
@@ -86,12 +86,12 @@ public final class Texts {
         return time.getSeconds() == 0 ? "" : TIME.format(local(time));
     }
 
-    /** Without the day, with milliseconds. */
+    /** The time of day with milliseconds. */
     public static String clock(Timestamp time) {
         return CLOCK.format(local(time));
     }
 
-    /** A payload on one line: text if it is, or hexadecimal digits. */
+    /** A payload on one line: as text if it is printable, otherwise in hexadecimal. */
     public static String payload(ByteString payload) {
         try {
             String text =
@@ -103,7 +103,7 @@ public final class Texts {
                 return text.replace("\n", "⏎");
             }
         } catch (CharacterCodingException e) {
-            // Then it is no text.
+            // It is not text.
         }
         return "0x" + HexFormat.of().formatHex(payload.toByteArray());
     }

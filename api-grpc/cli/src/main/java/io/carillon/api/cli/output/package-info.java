@@ -1,4 +1,4 @@
-/** What people and programs read of an answer: tables, details, JSON, YAML, progress. */
+/** Output formats: tables, details, JSON, YAML and progress. */
 @NullMarked
 package io.carillon.api.cli.output;
 

@@ -130,12 +130,12 @@ final class Archive {
         }
     }
 
-    /** What was set by dashboard or API; {@code emqx.conf} is not in an export. */
+    /** The settings made through the dashboard or API. An export omits {@code emqx.conf}. */
     JsonObject config() {
         return config;
     }
 
-    /** The records of a table, once; none if it is not there. */
+    /** Removes and returns the records of a table; empty if it is absent. */
     List<Term> take(String table) {
         byte[] backup = tables.remove(table);
         return backup == null ? List.of() : MnesiaBackup.records(table, ByteBuffer.wrap(backup));
@@ -153,7 +153,7 @@ final class Archive {
                                         "is not translated; conf/carillon.yaml shows all keys"));
     }
 
-    /** An export is whole: it must not have other files or URLs read. */
+    /** An export is self-contained, and must not include other files or URLs. */
     private static final class NoIncludes
             implements ConfigIncluder,
                     ConfigIncluderFile,

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The access rules of EMQX 5: its sources in their order, then what {@code no_match} says. */
+/** The access rules of EMQX 5: its sources in order, and then {@code no_match}. */
 final class Authorization {
     private final RuleList rules;
     private final Findings findings;
@@ -158,7 +158,7 @@ final class Authorization {
         if (type.equals("built_in_database")) {
             addTable(table);
         } else if (type.equals("file") && source.has("rules")) {
-            // EMQX puts an indented text between tildes, which HOCON does not know.
+            // EMQX wraps indented text in tildes, which is not standard HOCON.
             String text = Json.text(source, "rules").replaceAll("\\A~|~\\z", "");
             TextTerms.parse(text).forEach(this::addLine);
         } else {
@@ -170,8 +170,8 @@ final class Authorization {
     }
 
     /**
-     * A key is 0 for everybody, {@code {1, user}} or {@code {2, client}}; the higher is asked
-     * first.
+     * A key is 0 for everybody, {@code {1, user}} or {@code {2, client}}. Higher kinds are
+     * evaluated first.
      */
     private void addTable(List<Term> table) {
         for (Term record :
@@ -180,7 +180,7 @@ final class Authorization {
                         .toList()) {
             Clients owner = kind(record) == 0 ? Clients.ALL : owner(record.at(1));
             for (Term rule : record.at(2).items()) {
-                // Later releases have a further condition on the client in the second place.
+                // Later releases have an additional client condition as the second element.
                 int size = rule.items().size();
                 Clients clients = size == 3 ? owner : owner.and(Clients.of(rule.at(1)));
                 add(

@@ -26,7 +26,7 @@ public final class EmqxImport {
     /**
      * Reads the file.
      *
-     * @throws Problem if it is missing, damaged or something else
+     * @throws Problem if it is missing, corrupt or not an export
      */
     public static ImportPlan read(Path file, Set<String> ignored) {
         return read(file, List.of(), ignored);
@@ -79,7 +79,7 @@ public final class EmqxImport {
         } catch (IOException | IllegalArgumentException e) {
             throw unreadable(name, Objects.requireNonNullElse(e.getMessage(), "it is truncated"));
         }
-        // In EMQX a session is whose who has its client id.
+        // In EMQX, any client with the client ID gets the session.
         plan.settings().put("auth.takeover", "any");
         plan.settings().put("mqtt.queuePrefix", true);
         plan.settings().put("acl.dropDeniedWill", true);

@@ -26,8 +26,8 @@ final class ExternalTerms {
     /**
      * Decodes one term.
      *
-     * @throws IllegalArgumentException if it is none
-     * @throws BufferUnderflowException if it is cut short
+     * @throws IllegalArgumentException if it is invalid
+     * @throws BufferUnderflowException if it is truncated
      */
     static Term decode(ByteBuffer in) {
         ExternalTerms terms = new ExternalTerms(in);
@@ -109,7 +109,7 @@ final class ExternalTerms {
         return new Term.Dictionary(entries);
     }
 
-    /** A sign, then digits of base 256 from the lowest on. */
+    /** A sign, then base-256 digits, least significant first. */
     private Term big(int length) {
         boolean negative = in.get() != 0;
         ByteBuffer digits = Bytes.take(in, length);

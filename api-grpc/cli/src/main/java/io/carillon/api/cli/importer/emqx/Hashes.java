@@ -15,10 +15,10 @@ import java.util.Optional;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
-/** EMQX's password hashes as lines of the password file have them. */
+/** Converts EMQX's password hashes to the format of the password file. */
 final class Hashes {
 
-    /** By the length of their hashes in hexadecimal. */
+    /** By the length of the hash in hexadecimal digits. */
     private static final Map<Integer, String> DIGESTS =
             Map.of(32, "MD5", 40, "SHA-1", 64, "SHA-256", 128, "SHA-512");
 
@@ -74,7 +74,7 @@ final class Hashes {
                 : Optional.empty();
     }
 
-    /** The password itself is not written. Its salt is the same at each run, and so is the file. */
+    /** Hashes a plaintext password. The salt is deterministic, so each run writes the same file. */
     private static Optional<String> plain(
             String user, boolean saltFirst, String salt, String stored) {
         if (stored.length() <= salt.length()
@@ -112,7 +112,7 @@ final class Hashes {
         return Base64.getEncoder().encodeToString(bytes);
     }
 
-    /** Adds the user, or says why not. */
+    /** Adds the user, or reports why it cannot. */
     static void addUser(ImportPlan plan, String user, boolean byClientId, Optional<String> hash) {
         if (byClientId) {
             plan.findings()

@@ -22,7 +22,7 @@ final class JsonExport {
     private static final int SALT_BYTES = 4;
     private static final Set<String> READ = Set.of("auth_mnesia", "acl_mnesia", "blacklist");
 
-    /** Whose rules are asked first. */
+    /** The subjects in evaluation order. */
     private static final List<String> SUBJECTS = List.of("clientid", "username", "all");
 
     private JsonExport() {}
@@ -67,7 +67,7 @@ final class JsonExport {
                         });
     }
 
-    /** An address is a string of Erlang, which is a list of characters. */
+    /** An address is an Erlang string, which is a list of character codes. */
     private static String text(JsonObject object, String field) {
         if (!(object.get(field) instanceof JsonArray codes)) {
             return Json.text(object, field);
@@ -77,11 +77,12 @@ final class JsonExport {
                 .collect(Collectors.joining());
     }
 
-    /** A password is the salt, then in hexadecimal the digest of salt and password. */
+    /** A stored password is the salt, then the hexadecimal digest of salt and password. */
     private static void addUser(JsonObject user, ImportPlan plan) {
         ByteString stored =
                 ByteString.copyFrom(Base64.getDecoder().decode(Json.text(user, "password")));
-        int saltBytes = stored.size() % 8 == SALT_BYTES ? SALT_BYTES : 0; // old ones have none
+        int saltBytes =
+                stored.size() % 8 == SALT_BYTES ? SALT_BYTES : 0; // old passwords have no salt
         Optional<String> hash =
                 Hashes.digest(
                         true,

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The backup of a table of Mnesia, which is a file of Erlang's {@code disk_log}: a header, then
- * terms, each behind its length and a magic number.
+ * Reads the backup of a Mnesia table, which is an Erlang {@code disk_log}: a header, then terms,
+ * each preceded by its length and a magic number.
  */
 final class MnesiaBackup {
     private static final int FILE_MAGIC = 0x01020304;
     private static final int ITEM_MAGIC = 0x62574C41;
 
-    /** From this size on an item has a digest of its length before it. */
+    /** From this size on, an item is preceded by a digest of its length. */
     private static final int DIGESTED_BYTES_MIN = 65_528;
 
     private static final int DIGEST_BYTES = 16;
@@ -25,7 +25,7 @@ final class MnesiaBackup {
     /**
      * The records: tuples that begin with the table's name.
      *
-     * @throws IllegalArgumentException if the backup is damaged
+     * @throws IllegalArgumentException if the backup is corrupt
      */
     static List<Term> records(String table, ByteBuffer in) {
         List<Term> records = new ArrayList<>();
@@ -39,7 +39,7 @@ final class MnesiaBackup {
                 expect(in, ITEM_MAGIC);
                 Bytes.take(in, length >= DIGESTED_BYTES_MIN ? DIGEST_BYTES : 0);
                 Term item = ExternalTerms.decode(Bytes.take(in, length));
-                // Others are the header and the schema; a key alone is a deletion.
+                // Other items are the header and the schema. A key without a value is a deletion.
                 if (item.at(0).is(table) && item.items().size() > 2) {
                     records.add(item);
                 }

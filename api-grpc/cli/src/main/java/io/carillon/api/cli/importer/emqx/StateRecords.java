@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Retained messages and bans as the tables of EMQX 5 have them. */
+/** Reads retained messages and bans from the tables of EMQX 5. */
 final class StateRecords {
     private StateRecords() {}
 
@@ -50,7 +50,7 @@ final class StateRecords {
         return message.build();
     }
 
-    /** A record of who, by whom, why, since and until when in seconds. */
+    /** The record has the subject, the author, the reason, and the start and end in seconds. */
     static void addBan(Term record, RuleList rules, ImportPlan plan) {
         String kind = record.at(1).at(0).text();
         Term who = record.at(1).at(1);

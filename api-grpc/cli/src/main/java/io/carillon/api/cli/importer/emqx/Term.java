@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** A value of Erlang. Asking for what it is not is an {@link IllegalArgumentException}. */
+/** An Erlang value. Reading it as the wrong type throws {@link IllegalArgumentException}. */
 sealed interface Term {
     record Atom(String name) implements Term {}
 
@@ -19,17 +19,19 @@ sealed interface Term {
     /** A list. */
     record Sequence(List<Term> elements) implements Term {}
 
-    /** A map, as far as its keys are atoms. */
+    /** A map, with only the entries whose keys are atoms. */
     record Dictionary(Map<String, Term> entries) implements Term {}
 
-    /** One that no import needs: a float, a huge number, a process, a reference, a function. */
+    /**
+     * A value that no import needs: a float, a huge number, a process, a reference or a function.
+     */
     record Opaque() implements Term {}
 
     default boolean is(String atom) {
         return this instanceof Atom(String name) && name.equals(atom);
     }
 
-    /** Of a tuple or list. */
+    /** The elements of a tuple or list. */
     default List<Term> items() {
         return switch (this) {
             case Tuple tuple -> tuple.elements();
@@ -45,7 +47,7 @@ sealed interface Term {
         return items().get(index);
     }
 
-    /** The entry of a map; none in anything else. */
+    /** The entry of a map; empty for other terms. */
     default Optional<Term> get(String key) {
         return this instanceof Dictionary map
                 ? Optional.ofNullable(map.entries().get(key))
@@ -59,7 +61,7 @@ sealed interface Term {
         throw unexpected("a number");
     }
 
-    /** Of a binary, or of a list of bytes and binaries. */
+    /** The content of a binary, or of a list of bytes and binaries. */
     default ByteString bytes() {
         return switch (this) {
             case Binary binary -> binary.value();

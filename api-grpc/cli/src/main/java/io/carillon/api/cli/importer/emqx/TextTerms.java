@@ -9,13 +9,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Parses terms as {@code acl.conf} has them: atoms, strings, numbers, tuples and lists, each term
- * ended by a full stop.
+ * Parses the terms in {@code acl.conf}: atoms, strings, numbers, tuples and lists. Each term ends
+ * with a period.
  */
 final class TextTerms {
     private static final int DEPTH_MAX = 16;
 
-    /** A comment, a string, an atom in quotes, a word, or a sign. */
+    /** A comment, a string, a quoted atom, a word, or a symbol. */
     private static final Pattern TOKEN =
             Pattern.compile("%[^\\r\\n]*+|\"(?:[^\"\\\\]++|\\\\.)*+\"|'[^']*+'|[\\w@]++|<<|>>|\\S");
 
@@ -24,9 +24,9 @@ final class TextTerms {
     private TextTerms() {}
 
     /**
-     * All terms of a text.
+     * Parses all terms of a text.
      *
-     * @throws IllegalArgumentException if there is something else in it
+     * @throws IllegalArgumentException if it is invalid
      */
     static List<Term> parse(String text) {
         TextTerms parser = new TextTerms();

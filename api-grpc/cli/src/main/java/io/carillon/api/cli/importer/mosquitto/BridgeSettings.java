@@ -20,7 +20,7 @@ final class BridgeSettings {
 
     private BridgeSettings() {}
 
-    /** Returns which client ids are those of the bridges' own ends in Mosquitto. */
+    /** Returns a test for the client IDs of the bridges' local sessions in Mosquitto. */
     static Predicate<String> translate(ConfFile conf, ImportPlan plan) {
         Predicate<String> own = _ -> false;
         for (Options bridge : conf.bridges()) {
@@ -176,12 +176,12 @@ final class BridgeSettings {
                 && Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)) <= 65_535;
     }
 
-    /** These options had no prefix once. */
+    /** Older versions had these options without the prefix. */
     private static Optional<String> remote(Options options, String key) {
         return options.last("remote_" + key).or(() -> options.last(key));
     }
 
-    /** Mosquitto takes what is behind the last colon for the port, also of IPv6 addresses. */
+    /** Mosquitto takes the text after the last colon as the port, even for IPv6 addresses. */
     private static String withPort(String address) {
         int colon = address.lastIndexOf(':');
         if (colon < 0) {

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * {@code mosquitto.conf} and what it includes, sorted by what the options are about. Source:
+ * {@code mosquitto.conf} and its included files, with the options grouped by subject. Source:
  * mosquitto.conf(5).
  */
 final class ConfFile {
@@ -49,7 +49,7 @@ final class ConfFile {
     private final List<Plugin> plugins = new ArrayList<>();
     private boolean uses21;
 
-    /** One without options. */
+    /** An empty configuration. */
     ConfFile(Path folder) {
         this.folder = folder;
     }
@@ -78,7 +78,7 @@ final class ConfFile {
                 add(new Options.Line(words[0], words[1], place));
             } else if (main) {
                 include(require(words[1]));
-            } // Mosquitto includes nothing from included files
+            } // Mosquitto ignores includes in included files
         }
     }
 
@@ -161,8 +161,8 @@ final class ConfFile {
     }
 
     /**
-     * A file that the configuration names. The folder may be a copy from another machine, so the
-     * ends of the path are looked for in it first, the longest first.
+     * Finds a file that the configuration names. The directory may be a copy from another machine,
+     * so the path's suffixes are first tried within it, longest first.
      */
     Optional<Path> find(String name) {
         try {
@@ -173,7 +173,8 @@ final class ConfFile {
                     return Optional.of(copy.toAbsolutePath().normalize());
                 }
             }
-            // One in a folder that may not be looked into is there, and reading it says why not.
+            // A file in an unreadable directory counts as present, so that reading it reports the
+            // cause.
             return Optional.of(named).filter(path -> path.isAbsolute() && !Files.notExists(path));
         } catch (InvalidPathException e) {
             return Optional.empty();

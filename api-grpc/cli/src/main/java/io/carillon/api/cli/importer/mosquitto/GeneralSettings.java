@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Translates the options that are about the whole broker. */
+/** Translates the broker-wide options. */
 final class GeneralSettings {
-    /** An option with a number, and the range of its key. Mosquitto's "no limit" is 0 or -1. */
+    /** A numeric option, and the range of its key. In Mosquitto, 0 or -1 means no limit. */
     private record Limit(String option, String key, long min, long max, String unit) {}
 
     private static final long PACKET_BYTES_MAX = 268_435_460;
@@ -84,13 +84,13 @@ final class GeneralSettings {
                         "default",
                         "clients beyond a limit",
                         "Mosquitto has higher limits or none for mqtt.clientIdMaxBytes, maxTopicBytes, maxTopicLevels, maxConnectSize and maxUserProperties");
-        // In Mosquitto a session is whose who has its client id.
+        // In Mosquitto, any client with the client ID gets the session.
         plan.settings().put("auth.takeover", "any");
     }
 
     /**
-     * Queues get no less than Carillon's defaults: Mosquitto's are small as they are in memory, and
-     * don't count what is in flight.
+     * Queue limits are at least Carillon's defaults. Mosquitto's are small because its queues are
+     * in memory, and they exclude messages in flight.
      */
     private void limit(Limit limit) {
         options.number(limit.option())

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Reads all that a folder of Mosquitto has, or its configuration names. */
+/** Reads a Mosquitto directory, and the files that its configuration names. */
 public final class MosquittoImport {
     private final Path folder;
     private final ConfFile conf;

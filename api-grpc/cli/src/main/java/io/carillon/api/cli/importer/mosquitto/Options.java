@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The options of a listener, a bridge or the whole broker. Remembers which were asked for, so that
- * none is dropped in silence.
+ * The options of a listener, a bridge or the whole broker. It tracks which were read, so that none
+ * is dropped silently.
  */
 final class Options {
     /** A line of the configuration; {@code place} is FILE:LINE. */
@@ -88,12 +88,12 @@ final class Options {
                         });
     }
 
-    /** Mosquitto does not look behind it. */
+    /** Mosquitto ignores the rest of the value. */
     static String firstWord(Line line) {
         return line.value().split("\\h", 2)[0];
     }
 
-    /** Nothing is to be said of the rest. */
+    /** Marks all options as read, so that none is reported. */
     void dismiss() {
         lines.forEach(line -> read.add(line.key()));
     }

@@ -17,19 +17,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Puts the chunks of {@code mosquitto.db} together to sessions and retained messages. */
+/** Assembles the chunks of {@code mosquitto.db} into sessions and retained messages. */
 final class PersistedState {
     private static final long NEVER_EXPIRES = 0xFFFF_FFFFL;
     private static final int PACKET_IDS = 65_535;
 
-    // What the admin API takes of one session.
+    // The admin API's limits for one session.
     private static final int IN_FLIGHT_SPAN_MAX = 4_096;
     private static final int IN_FLIGHT_BYTES_MAX = 4 << 20;
 
     /** The states that wait for PUBACK and PUBREC. */
     private static final Set<Integer> SENT = Set.of(3, 5);
 
-    /** The states in which PUBREL is to be sent again, and in which it was sent. */
+    /** The states in which PUBREL must be resent, or was sent. */
     private static final Set<Integer> RELEASED = Set.of(6, 9);
 
     private final PersistenceFile file;
@@ -46,10 +46,10 @@ final class PersistedState {
     }
 
     /**
-     * Adds all to the plan.
+     * Adds everything to the plan.
      *
-     * @param provesNames false if clients called themselves what they liked: then sessions are
-     *     nobody's
+     * @param provesNames false if user names were not authenticated; the sessions then have no
+     *     owner
      */
     void translate(boolean provesNames, Predicate<String> skipped) {
         for (Client client : file.clients()) {
@@ -147,7 +147,7 @@ final class PersistedState {
     }
 
     /**
-     * True if the message can keep its packet identifier: they have to follow each other closely.
+     * True if the message can keep its packet identifier. The identifiers must be close together.
      */
     private boolean staysInFlight(
             ImportedSession.Builder session, int packetId, ImportedMessage message) {
@@ -169,8 +169,8 @@ final class PersistedState {
     }
 
     /**
-     * Mosquitto holds a QoS 2 message back until its publisher's PUBREL, at which Carillon would
-     * have nothing to pass on. So it goes to the file's subscribers now.
+     * Mosquitto holds a QoS 2 message until its publisher's PUBREL, when Carillon would have
+     * nothing to deliver. So it is queued for the file's subscribers now.
      */
     private void release(Delivery delivery) {
         ImportedMessage message = file.messages().get(delivery.message());

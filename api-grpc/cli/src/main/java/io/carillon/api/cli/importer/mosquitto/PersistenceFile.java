@@ -68,9 +68,9 @@ record PersistenceFile(
     record Subscription(String clientId, ImportedSubscription subscription) {}
 
     /**
-     * Reads all of it.
+     * Reads the whole file.
      *
-     * @throws Problem if it is something else, or damaged
+     * @throws Problem if it is corrupt or has another format
      */
     static PersistenceFile read(String name, ByteBuffer bytes) {
         ByteBuffer in = bytes.slice();
@@ -200,7 +200,7 @@ record PersistenceFile(
         Bytes.take(in, in.remaining() - restBytes);
     }
 
-    /** Seconds since the epoch, in the byte order that makes sense of them. */
+    /** Seconds since the epoch, in whichever byte order gives the smaller value. */
     private static long time(ByteBuffer in) {
         long big = in.getLong();
         long little = Long.reverseBytes(big);

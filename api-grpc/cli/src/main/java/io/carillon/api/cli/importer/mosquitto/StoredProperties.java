@@ -6,7 +6,7 @@ import io.carillon.api.v1.ImportedMessage;
 import io.carillon.api.v1.UserProperty;
 import java.nio.ByteBuffer;
 
-/** The properties at the end of a chunk, which are as in a packet. Source: MQTT 5.0, 2.2.2. */
+/** The properties at the end of a chunk, encoded as in a packet. Source: MQTT 5.0, 2.2.2. */
 final class StoredProperties {
     private StoredProperties() {}
 
