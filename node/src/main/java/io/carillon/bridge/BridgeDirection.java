@@ -89,6 +89,9 @@ final class BridgeDirection implements RetryWindow.Output {
     /** Those of them that the sending broker has forgotten, and that are being finished for it. */
     private final BitSet forgotten = new BitSet();
 
+    /** Those that this connection has not seen. Another node may have finished them. */
+    private final BitSet unseen = new BitSet();
+
     /** Messages of QoS 2 that the receiving broker takes at QoS 1 only. */
     private final BitSet lowered = new BitSet();
 
@@ -153,6 +156,8 @@ final class BridgeDirection implements RetryWindow.Output {
             forgotten.or(unfinished);
             unfinished.clear();
         }
+        unseen.clear();
+        unseen.or(unfinished);
         forgotten.stream().forEach(id -> to.write(new Pubrel(id)));
     }
 
@@ -196,6 +201,7 @@ final class BridgeDirection implements RetryWindow.Output {
     /** The sending broker's messages that are in its in-flight window. */
     int inFlight() {
         BitSet ids = (BitSet) unfinished.clone();
+        ids.andNot(unseen);
         window.pendingIds().forEach(ids::set);
         return ids.cardinality();
     }
@@ -306,6 +312,7 @@ final class BridgeDirection implements RetryWindow.Output {
             lowered.set(packet.packetId());
         } else if (qos == QoS.EXACTLY_ONCE) {
             unfinished.set(packet.packetId());
+            unseen.clear(packet.packetId());
         }
         acks.sent(packet.packetId(), nowMillis());
         if (!unconfirmed.isEmpty()) {
@@ -329,6 +336,7 @@ final class BridgeDirection implements RetryWindow.Output {
     /** The sending broker lets an identifier go. */
     void release(Pubrel packet) {
         window.released(packet.packetId());
+        unseen.clear(packet.packetId());
         MqttClient to = ends().to();
         if (to.server().maximumQos() != QoS.EXACTLY_ONCE
                 || !to.write(new Pubrel(packet.packetId()))) {

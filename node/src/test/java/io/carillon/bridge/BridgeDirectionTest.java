@@ -99,6 +99,20 @@ final class BridgeDirectionTest {
         assertEquals(1, counts.passed().sum());
     }
 
+    /** The comparison of retained messages waits until nothing is in flight. */
+    @Test
+    void anExchangeThatAnotherNodeMayHaveFinishedIsNotInFlight() {
+        direction.publish(publish("a/x", QoS.EXACTLY_ONCE, 7));
+        direction.answer(new Pubrec(7));
+        assertEquals(1, direction.inFlight());
+        begin(to, false);
+        assertEquals(0, direction.inFlight());
+        direction.release(new Pubrel(7));
+        assertEquals(1, direction.inFlight());
+        direction.answer(new Pubcomp(7));
+        assertEquals(0, direction.inFlight());
+    }
+
     @Test
     void aBrokerWithoutQos2GetsQos1() throws MalformedPacket {
         End small = new End(MqttVersion.V5, 1_000, QoS.AT_LEAST_ONCE);
