@@ -1,5 +1,6 @@
 package io.carillon.api.cli;
 
+import io.carillon.api.cli.output.Cell;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -23,10 +24,24 @@ final class HelpCommand implements Runnable {
         for (String word : words) {
             CommandLine next = command.getSubcommands().get(word);
             if (next == null) {
-                throw new UnmatchedArgumentException(command, List.of(word));
+                throw unknown(command, word);
             }
             command = next;
         }
         command.usage(command.getOut());
+    }
+
+    /**
+     * Suggests similar commands. The default message would name an argument index that is not set.
+     */
+    private static UnmatchedArgumentException unknown(CommandLine parent, String word) {
+        return new UnmatchedArgumentException(parent, List.of(word)) {
+            private static final long serialVersionUID = 1;
+
+            @Override
+            public String getMessage() {
+                return "Unknown command: '" + Cell.printable(word) + "'";
+            }
+        };
     }
 }

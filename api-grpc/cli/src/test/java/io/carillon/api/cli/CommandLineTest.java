@@ -55,6 +55,7 @@ final class CommandLineTest {
         assertTrue(err.contains(page), err);
         assertEquals(2, run("help", "clinet"));
         assertTrue(err.contains("client"), err);
+        assertTrue(err.startsWith("carillonctl: Unknown command: 'clinet'"), err);
     }
 
     @ParameterizedTest
