@@ -13,6 +13,7 @@ import io.carillon.net.ConnectionAdmin;
 import io.carillon.shard.LeaderAdmin;
 import io.carillon.shard.LeaderAdmin.Brief;
 import io.carillon.shard.Shards;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.evict.EvictedScan;
 import io.grpc.Deadline;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 record ClientCounter(String node, ConnectionAdmin connections, Shards shards) {
     private static final long SECONDS_MAX = 2;
 
-    /** Clients of a shard that are read before others have their turn on its loop. */
+    /** How many clients of a shard are read before yielding its loop. */
     private static final int SLICE = 1_000;
 
     ClientCount count(ListClientsRequest wanted) throws Refused {
@@ -54,7 +55,7 @@ record ClientCounter(String node, ConnectionAdmin connections, Shards shards) {
         return ClientSearch.connected(node, connections, wanted)
                 .map(Identity::clientId)
                 .filter(new Glob(wanted.getClientId()))
-                .filter(id -> !id.startsWith("$bridge/"))
+                .filter(id -> !QueueKind.reservedFor(id).isInternal())
                 .count();
     }
 
