@@ -119,7 +119,9 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
 
     /** A pasted argument may look right and still be the cause. */
     private static String line(String error) {
-        return "carillonctl: " + InvisibleCharacters.reveal(error);
+        // It may quote a client's text, which must not control the terminal.
+        return "carillonctl: "
+                + InvisibleCharacters.reveal(error).replaceAll("(?!\\r?\\n|\\t)\\p{Cc}", "�");
     }
 
     private static String cause(Status status, String said) {

@@ -45,6 +45,12 @@ final class CommandLineTest {
     }
 
     @Test
+    void anErrorQuotesNoControlCharacters() {
+        assertEquals(2, run("client", "list", "--limit", "a\033[2J"));
+        assertTrue(err.contains("a�[2J") && !err.contains("\033"), err);
+    }
+
+    @Test
     void helpIsACommand() {
         assertEquals(0, run("--help"));
         String page = out;
