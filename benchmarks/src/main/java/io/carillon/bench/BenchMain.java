@@ -44,11 +44,11 @@ public final class BenchMain implements Callable<Integer> {
     }
 
     public static void main(String[] words) {
-        // The load must cost less than the broker: no check of what our own few lines do.
+        // The load generator must cost less than the broker, so Netty's safety checks are off.
         System.setProperty("io.netty.buffer.checkAccessible", "false");
         System.setProperty("io.netty.buffer.checkBounds", "false");
         System.setProperty("io.netty.leakDetection.level", "disabled");
-        // The JDK's own logger prints what is worth knowing, on standard error.
+        // The JDK's logger prints the important lines to standard error.
         InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
         CountDownLatch reported = new CountDownLatch(1);
         Runtime.getRuntime()
@@ -58,7 +58,7 @@ public final class BenchMain implements Callable<Integer> {
         System.exit(status);
     }
 
-    /** A run that the user ends still reports what it has measured. */
+    /** An interrupted run still reports what it has measured. */
     private static void interruptAndAwaitReport(CountDownLatch reported) {
         INTERRUPTION.interrupt();
         try {

@@ -81,7 +81,7 @@ enum Option {
         return "--" + name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** True if it is said or not, and takes no value. */
+    /** True if it is a flag without a value. */
     boolean isSwitch() {
         return form.isEmpty();
     }
@@ -98,7 +98,7 @@ enum Option {
         return spec.type(String.class).paramLabel(form).build();
     }
 
-    /** Its value when left out. */
+    /** Its default value. */
     String defaultValue() {
         return defaultValue;
     }

@@ -23,9 +23,9 @@ final class ReportFiles {
     }
 
     /**
-     * To be made before the run.
+     * Call before the run.
      *
-     * @throws UsageException if the picture would be of an unknown kind
+     * @throws UsageException if the picture's format is unknown
      */
     static ReportFiles of(Arguments arguments) throws UsageException {
         String picture = arguments.value(Option.PICTURE);
@@ -56,7 +56,7 @@ final class ReportFiles {
         }
     }
 
-    /** All options that matter, those left out with their default: no password and no files. */
+    /** The effective options, including defaults, but without the password and file names. */
     private Map<String, Object> settings() {
         Map<String, Object> settings = new LinkedHashMap<>();
         for (Option option : arguments.command().options()) {

@@ -23,9 +23,9 @@ final class SettingsReader {
     }
 
     /**
-     * The settings of a command line.
+     * Reads the settings of a command line.
      *
-     * @throws UsageException if a value is not what its option takes
+     * @throws UsageException if a value is invalid
      */
     static Settings read(Arguments arguments) throws UsageException {
         return new SettingsReader(arguments).settings();
@@ -85,7 +85,7 @@ final class SettingsReader {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // Said below, as for a number out of bounds.
+            // Reported below, like a number out of range.
         }
         throw new UsageException(
                 "%s takes a number from %d to %d, not '%s'"

@@ -68,12 +68,12 @@ enum Subcommand {
         };
     }
 
-    /** What it knows, in the order of the help. */
+    /** Its options, in the order of the help. */
     List<Option> options() {
         return Arrays.stream(Option.values()).filter(this::hasOption).toList();
     }
 
-    /** The value of an option that was left out. */
+    /** An option's default for this subcommand. */
     String defaultValue(Option option) {
         return switch (option) {
             case SUBSCRIBERS ->
@@ -108,7 +108,7 @@ enum Subcommand {
         };
     }
 
-    /** True if it publishes a number of messages, acknowledged ones, and not for some time. */
+    /** True if it publishes a fixed number of acknowledged messages, instead of for a duration. */
     boolean countsOnly() {
         return this == OFFLINE || this == RETAINED;
     }

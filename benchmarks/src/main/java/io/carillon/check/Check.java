@@ -70,7 +70,7 @@ final class Check {
     private final CheckOptions options;
     private final Path history;
 
-    /** Those that this program has started; null if it took others. */
+    /** The nodes that this program started; null for external brokers. */
     private @Nullable Nodes own;
 
     private @Nullable SinkService sink;
@@ -82,7 +82,7 @@ final class Check {
     /** Where the nodes reach this process. */
     private String ownAddress = "127.0.0.1";
 
-    /** Tells this run's topics from those that are on a broker already. */
+    /** Distinguishes this run's topics from existing ones. */
     private final String run =
             String.format(Locale.ROOT, "check-%06x", ThreadLocalRandom.current().nextInt(1 << 24));
 
@@ -99,7 +99,7 @@ final class Check {
     Verdict run() throws IOException, InterruptedException {
         try (WorkFolder _ = WorkFolder.lock(options.work)) {
             Leftovers.clear();
-            // More than there are nodes: somebody may join, and one may become three.
+            // More hosts than nodes, because a node may join, and one node may grow to three.
             int hosts = Math.max(options.nodes + 1, Schedule.GROWN);
             if (!options.command.isEmpty()) {
                 runOnCommand();
@@ -130,7 +130,7 @@ final class Check {
     private void runOnNodes(List<Host> hosts, @Nullable Lan lan)
             throws IOException, InterruptedException {
         Path folder = options.work.resolve("nodes");
-        // In a network of their own the clients come from another host.
+        // With a separate network, the clients connect from another host.
         List<String> settings = new ArrayList<>(List.of("auth.allowAnonymous=true"));
         if (lan != null) {
             ownAddress = lan.ownAddress();
@@ -404,8 +404,8 @@ final class Check {
     }
 
     /**
-     * Short beside what clocks are wrong by, and so long that nothing expires while the run lasts:
-     * all that was acknowledged is owed.
+     * Short compared with the injected clock errors, but long enough that nothing expires during
+     * the run. So every acknowledged message must arrive.
      */
     private long expiryMillis() {
         return options.enabled.contains(Requirement.CLOCKS)

@@ -46,7 +46,7 @@ public final class CheckMain implements Callable<Integer> {
     private static final int BROKEN = 1;
     static final int NOT_RUN = 2;
 
-    /** The folder of the distribution, told by the script that starts this. */
+    /** The distribution's directory, set by the launcher script. */
     private static final String HOME = "carillon.home";
 
     @Spec private CommandSpec spec;
@@ -65,7 +65,7 @@ public final class CheckMain implements Callable<Integer> {
     public static void main(String[] words) {
         CountDownLatch over = new CountDownLatch(1);
         Thread main = Thread.currentThread();
-        // A signal interrupts the run, so that it takes away all that it has made.
+        // A signal interrupts the run, so that it cleans up.
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(

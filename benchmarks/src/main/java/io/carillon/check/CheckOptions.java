@@ -200,7 +200,7 @@ final class CheckOptions {
     /** Empty if this program starts the nodes. Set by {@link #validate}, as are the next three. */
     final List<InetSocketAddress> brokers = new ArrayList<>();
 
-    /** What the nodes get, so that it can be made to fail. */
+    /** The facilities that the nodes get for injecting faults. */
     final Set<Requirement> enabled = EnumSet.of(Requirement.NOTHING);
 
     List<FaultKind> faults = List.of();
@@ -241,7 +241,7 @@ final class CheckOptions {
             enabled.add(Requirement.CLOCKS);
         }
         if (otherProgram != null) {
-            // Checked now: a run would find out halfway through.
+            // Checked now, because a run would fail only halfway through.
             require(
                     Files.isRegularFile(otherProgram) && Files.isExecutable(otherProgram),
                     "--upgrade-to takes the program of a node, such as bin/carillon, not "

@@ -18,7 +18,6 @@ final class Progress implements Consumer<Event> {
     private final Map<Integer, Event.FaultBegan> open = new HashMap<>();
     private long nowNanos;
 
-    /** Nothing has happened yet. */
     Progress(Consumer<String> reader) {
         this.reader = reader;
     }
@@ -55,7 +54,7 @@ final class Progress implements Consumer<Event> {
         reader.accept(formatTime(nowNanos) + "fault " + fault + " " + words);
     }
 
-    /** What clients have got done, in a line. */
+    /** The clients' progress, in one line. */
     static String counts(LoadContext context) {
         return formatTime(context.nanos())
                 + String.format(

@@ -28,10 +28,10 @@ final class ResourceUsage {
         this.context = context;
     }
 
-    /** Records what they hold while no client has come. */
+    /** Records their resources before any client connects. */
     void recordBaseline() throws InterruptedException {
         before = all(true);
-        // Those of a sink are there from the start, and go with their shards to any node.
+        // A sink's sessions exist from the start, and move with their shards to any node.
         for (Resource led : List.of(Resource.SESSIONS, Resource.SUBSCRIPTIONS)) {
             long ofAll = before.stream().mapToLong(held -> held.getOrDefault(led, 0L)).sum();
             before.forEach(held -> held.put(led, ofAll));
@@ -49,7 +49,7 @@ final class ResourceUsage {
         record(now, false);
     }
 
-    /** Gives them that time to let go of it all, and records what they hold then. */
+    /** Waits up to that time for them to release their resources, and records what remains. */
     void awaitDrained(long millisMax) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisMax);
         // Measuring a heap starts a JVM and forces a full collection, so that comes last.
@@ -69,7 +69,7 @@ final class ResourceUsage {
 
     private boolean isDrained(List<Map<Resource, Long>> now) {
         for (int node = 0; node < now.size(); node++) {
-            // A node that has joined since had nothing.
+            // A node that joined later started with nothing.
             Map<Resource, Long> first = node < before.size() ? before.get(node) : Map.of();
             for (Map.Entry<Resource, Long> each : now.get(node).entrySet()) {
                 Resource measure = each.getKey();

@@ -96,7 +96,7 @@ final class ClusterBench {
         }
     }
 
-    /** The same traffic on one node, on three with each pair at one of them, and across them. */
+    /** The same traffic on one node, on three with each pair on one node, and across nodes. */
     private void cross() throws InterruptedException {
         try (Nodes one = Nodes.start(project, 1)) {
             for (int qos = 0; qos <= 2; qos++) {

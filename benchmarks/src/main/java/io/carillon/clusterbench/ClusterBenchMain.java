@@ -31,7 +31,7 @@ public final class ClusterBenchMain implements Callable<Integer> {
             USUAL
                     + ",latency,cluster-latency,cloud-latency,route-heap,workers,worker-scaling,peak,outage,forgotten";
 
-    /** The folder {@code benchmarks} of the project, told by the script that starts this. */
+    /** The project's {@code benchmarks} directory, set by the launcher script. */
     private static final String FOLDER = "carillon.benchmarks";
 
     @Option(names = "--quick", description = "fewer rounds and shorter loads, for a first look")
@@ -60,7 +60,7 @@ public final class ClusterBenchMain implements Callable<Integer> {
         try {
             new ClusterBench(project, page, quick).measure(Set.copyOf(parts));
         } finally {
-            // What was measured before a failure counts too.
+            // The results before a failure are reported too.
             text = page.text(describeMachine());
             System.out.print(text);
         }

@@ -19,7 +19,7 @@ final class Durations {
         return nanos.size();
     }
 
-    /** Milliseconds that so many percent did not exceed. */
+    /** The duration at a percentile, in milliseconds. */
     String millis(double percent) {
         if (nanos.isEmpty()) {
             return "";

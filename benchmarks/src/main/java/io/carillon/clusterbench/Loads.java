@@ -23,9 +23,9 @@ final class Loads {
     private final int seconds;
 
     /**
-     * Loads that go onto that page.
+     * Creates loads that report to that page.
      *
-     * @param seconds how long each is measured where it is not counted
+     * @param seconds the duration of each load without a message count
      */
     Loads(Project project, Page page, int seconds) {
         this.project = project;
@@ -33,7 +33,7 @@ final class Loads {
         this.seconds = seconds;
     }
 
-    /** Connected pairs, 20 of them, with 100 messages on their way each. */
+    /** Twenty connected pairs, each with 100 messages in flight. */
     void pairs(Nodes nodes, String where, int qos, boolean apart) throws InterruptedException {
         List<String> words = words("pairs --pairs 20 --payload 64 --window 100 --qos " + qos);
         words.addAll(
@@ -49,7 +49,7 @@ final class Loads {
                 report.memoryBytes());
     }
 
-    /** The same pairs on schedule, far from what the nodes can do. */
+    /** The same pairs at a fixed rate, far below the nodes' capacity. */
     void latency(Nodes nodes, String where, int qos, boolean apart) throws InterruptedException {
         List<String> words = words("latency --pairs 20 --payload 64 --rate 2000 --qos " + qos);
         words.addAll(
@@ -65,7 +65,7 @@ final class Loads {
                 report.memoryBytes());
     }
 
-    /** Durable messages to sessions whose clients are away, acknowledged when they are stored. */
+    /** Messages to offline durable sessions, acknowledged when they are stored. */
     void durable(Nodes nodes, String where, int qos, int count) throws InterruptedException {
         List<String> words = words("offline --pairs 20 --payload 64 --window 100 --qos " + qos);
         words.addAll(List.of("--count", Integer.toString(count)));
@@ -80,7 +80,7 @@ final class Loads {
                 report.memoryBytes());
     }
 
-    /** One publisher with one durable message on its way: the time is that to the last answer. */
+    /** One publisher with one durable message in flight, timed until its last acknowledgement. */
     void durableSingle(Nodes nodes, String where, int qos, int count) throws InterruptedException {
         List<String> words = words("offline --pairs 1 --payload 64 --window 1 --qos " + qos);
         words.addAll(List.of("--count", Integer.toString(count)));
@@ -132,7 +132,7 @@ final class Loads {
                 report.memoryBytes());
     }
 
-    /** Filters that match nothing, and what each takes of all nodes' memory. */
+    /** Filters that match nothing, and the memory per filter on all nodes. */
     void routes(Nodes nodes, String where, int filters) throws InterruptedException {
         List<String> words = words("wildcards --pairs 1 --payload 64 --seconds 1 --warmup 0");
         words.addAll(List.of("--filters", Integer.toString(filters), "--connections", "100"));
@@ -160,7 +160,7 @@ final class Loads {
                 : OptionalDouble.empty();
     }
 
-    /** Repeats a load that is counted for as long as the nodes get faster by it. */
+    /** Repeats a counted load until the nodes stop getting faster. */
     private RunReport runWarm(Nodes nodes, List<String> words) throws InterruptedException {
         double best = 0;
         while (true) {

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Times single operations: cluster formation, takeover, subscribe, failover and drain. */
 final class Timings {
-    /** Spread over 16 shards by hash, so that none is without one. */
+    /** Enough sessions that each of 16 shards gets one. */
     private static final int SESSIONS = 96;
 
     private static final int FAILOVER_SECONDS_MAX = 60;
@@ -35,7 +35,7 @@ final class Timings {
         this.page = page;
     }
 
-    /** From nothing, and from the disks after all were killed at once, until all are ready. */
+    /** The time until all nodes are ready: from empty disks, and after all were killed at once. */
     void form(int rounds) throws InterruptedException {
         Durations first = new Durations();
         Durations again = new Durations();
@@ -56,7 +56,7 @@ final class Timings {
         return System.nanoTime() - began;
     }
 
-    /** One client id goes from node to node while its last connection is open. */
+    /** One client ID moves from node to node while its previous connection is open. */
     void takeover(Nodes nodes, String where, int count) throws IOException {
         Durations times = new Durations();
         List<ClusterNode> all = nodes.nodes();
@@ -79,7 +79,7 @@ final class Timings {
         page.time("takeover, CONNECT to CONNACK", where, times);
     }
 
-    /** Each filter is a new one, so that all nodes are to know it. */
+    /** Each filter is new, so it must be announced to all nodes. */
     void subscribe(Nodes nodes, String where, int count) throws IOException {
         Durations times = new Durations();
         int number = 0;
@@ -185,7 +185,7 @@ final class Timings {
 
     private static void pause() {
         try {
-            // Nobody counts down: this is a pause.
+            // An interruptible pause.
             boolean _ = new CountDownLatch(1).await(RETRY_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -7,7 +7,7 @@ import java.nio.file.Path;
  * Artemis by name, so that this project builds without it.
  */
 public final class ArtemisMain {
-    /** Its journal is at its defaults: synced before a message is acknowledged. */
+    /** The journal keeps its defaults, and syncs before a message is acknowledged. */
     static final String CONFIGURATION =
             """
             <configuration xmlns="urn:activemq">

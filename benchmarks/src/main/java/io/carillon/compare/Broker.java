@@ -40,7 +40,10 @@ record Broker(
     private static final Set<String> PAIRS =
             Set.of("pairs-q0", "pairs-q1", "single-q1", "wildcards-q0");
 
-    /** One that is there for queues gets that part of the messages: each waits for the disk. */
+    /**
+     * A broker that only runs the queue loads gets this fraction of the messages, because each
+     * waits for the disk.
+     */
     private static final int QUEUES_ONLY_PART = 100;
 
     Broker(

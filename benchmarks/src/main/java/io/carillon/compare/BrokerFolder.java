@@ -10,7 +10,7 @@ import java.nio.file.Path;
 /** The empty working folder of one broker, with its configuration and free ports. */
 record BrokerFolder(Path path, int port, int tlsPort) {
 
-    /** Makes the folder afresh; what an earlier run left there goes. */
+    /** Creates an empty directory, and deletes what an earlier run left. */
     static BrokerFolder make(Path path) {
         try {
             Directories.delete(path);

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * are warm. Any thread: the shutdown hook closes them.
  */
 final class BrokerPool implements AutoCloseable {
-    /** What brokers at rest use together at most. The kernel counts in steps of 10 ms. */
+    /** The most CPU that idle brokers use together. The kernel counts in steps of 10 ms. */
     static final double IDLE_CORES_MAX = 0.05;
 
     private static final int LOOK_EVERY_MILLIS = 500;
@@ -59,7 +59,7 @@ final class BrokerPool implements AutoCloseable {
         return bytes;
     }
 
-    /** CPU time used so far by all but that one, in µs. */
+    /** The CPU time of all other brokers so far, in µs. */
     synchronized long othersMicros(String name) {
         return usage(other -> !other.equals(name)).cpuMicros();
     }
@@ -79,9 +79,7 @@ final class BrokerPool implements AutoCloseable {
         }
     }
 
-    /**
-     * Waits until all but that one do nothing any more, such as tidying up, or for some seconds.
-     */
+    /** Waits a few seconds at most until the other brokers are idle. */
     void awaitIdle(String name) throws InterruptedException {
         long before = othersMicros(name);
         for (int i = 0; i < IDLE_LOOKS_MAX; i++) {
@@ -97,7 +95,7 @@ final class BrokerPool implements AutoCloseable {
     private void stop(String name) {
         List<RunningBroker> nodes = running.remove(name);
         if (nodes != null) {
-            nodes.forEach(node -> node.process().sendTerm()); // none waits for the others
+            nodes.forEach(node -> node.process().sendTerm()); // all stop in parallel
             nodes.forEach(RunningBroker::close);
         }
     }

@@ -31,7 +31,7 @@ final class BrokerSetups {
     private final Project project;
     private final Options options;
 
-    /** What is not compared, and why. */
+    /** The brokers that are not compared, with the reason. */
     private final Map<String, String> missing = new LinkedHashMap<>();
 
     BrokerSetups(Project project, Options options) {
@@ -267,7 +267,7 @@ final class BrokerSetups {
             List<String> command = List.of(program.toString(), option);
             return firstNumber(Commands.runIn(project.work(), 10, command));
         } catch (HarnessException e) {
-            // Some print their help and call that a failure.
+            // Some print their help and exit with an error.
             return firstNumber(String.valueOf(e.getMessage()));
         }
     }

@@ -29,7 +29,7 @@ public final class CompareMain implements Callable<Integer> {
     private static final int FAULTS = 1;
     static final int FAILED = 2;
 
-    /** The folder {@code benchmarks} of the project, told by the script that starts this. */
+    /** The project's {@code benchmarks} directory, set by the launcher script. */
     private static final String FOLDER = "carillon.benchmarks";
 
     @Mixin private final Options options = new Options();

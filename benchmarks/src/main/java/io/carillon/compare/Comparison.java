@@ -67,7 +67,9 @@ final class Comparison {
         }
     }
 
-    /** Every other round goes backwards: none is always first, and neighbours stay neighbours. */
+    /**
+     * Every other round runs in reverse, so no broker is always first, and neighbors stay adjacent.
+     */
     static <T> List<T> inTurn(List<T> brokers, int round) {
         return round % 2 == 1 ? brokers : brokers.reversed();
     }
@@ -85,7 +87,7 @@ final class Comparison {
         }
     }
 
-    /** A broker at rest may begin to tidy up at any time; then the run is made again. */
+    /** An idle broker may start background work at any time. The run is then repeated. */
     private Outcome measureUndisturbed(LoadCase load, Broker broker, int round)
             throws InterruptedException {
         for (int tries = 1; ; tries++) {

@@ -26,7 +26,7 @@ enum ExtraFigure {
         this.form = form;
     }
 
-    /** All that a broker's rounds of a load report, by commas. */
+    /** The extra figures from a broker's rounds of a load, comma-separated. */
     static String describe(Results results, String load, String broker) {
         List<String> words = new ArrayList<>();
         for (ExtraFigure extra : values()) {

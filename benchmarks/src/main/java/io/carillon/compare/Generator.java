@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * @param steady the most seconds that the warm-up is prolonged by
  */
 record Generator(Path program, Path folder, int seconds, int warmup, int steady) {
-    /** For what a run does besides warm-up and measurement: connecting, settling, draining. */
+    /** The time for connecting, settling and draining. */
     private static final int MORE_SECONDS = 180;
 
     private static final double GAIN_MIN = 0.15;
@@ -57,9 +57,10 @@ record Generator(Path program, Path folder, int seconds, int warmup, int steady)
     }
 
     /**
-     * Runs a load that is counted, so that a heap that has shrunk at rest grows again.
+     * Runs a counted load, so that a heap that shrank while idle grows again.
      *
-     * @param isNew true if the broker has not had it: then for as long as it gets faster by it
+     * @param isNew true if the broker has not run this load; it is then repeated until it stops
+     *     getting faster
      */
     void warmUp(LoadCase load, Target target, Path json, boolean isNew)
             throws InterruptedException {

@@ -68,7 +68,7 @@ record LoadCase(
         return new LoadCase(newName, title, Section.CLUSTER, apart, figures, timed, tls, fresh);
     }
 
-    /** One that is counted, with that part of its messages. */
+    /** A copy of a counted load with that fraction of its messages. */
     LoadCase shortened(int part) {
         List<String> fewer = new ArrayList<>(words);
         int at = fewer.indexOf("--count") + 1;

@@ -25,7 +25,7 @@ public final class MarkdownTable {
     /**
      * Adds a row.
      *
-     * @throws IllegalArgumentException if it has not as many cells as the head
+     * @throws IllegalArgumentException if its length differs from the header's
      */
     public MarkdownTable row(List<String> cells) {
         if (cells.size() != rows.getFirst().size()) {

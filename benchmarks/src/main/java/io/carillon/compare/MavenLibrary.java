@@ -81,7 +81,8 @@ record MavenLibrary(Path work, String version, List<String> artifacts) {
         try (Stream<Path> files = Files.list(jars)) {
             String own = System.getProperty("java.class.path");
             String classPath = files.map(Path::toString).sorted().collect(Collectors.joining(":"));
-            // Of our own jars the one with the small main class; the broker has another Netty.
+            // Of our jars, only the one with the main class, because the broker has another Netty
+            // version.
             String ours =
                     Stream.of(own.split(":"))
                             .filter(entry -> entry.contains("carillon-benchmarks"))

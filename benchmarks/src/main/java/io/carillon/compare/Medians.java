@@ -8,7 +8,7 @@ import java.util.List;
 public final class Medians {
     private Medians() {}
 
-    /** The middle value, or the mean of the two; NaN of nothing. */
+    /** The median; NaN for no values. */
     static double median(List<Double> values) {
         double[] sorted = values.stream().mapToDouble(Double::doubleValue).sorted().toArray();
         int middle = sorted.length / 2;

@@ -31,7 +31,7 @@ public record Project(Path benchmarks) {
         return benchmarks.resolve("target/carillon-bench/bin/carillon-bench");
     }
 
-    /** For what a run leaves behind and nobody keeps: data, logs, libraries. */
+    /** The directory for temporary data, logs and libraries. */
     public Path work() {
         return benchmarks.resolve("target/compare");
     }

@@ -18,9 +18,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * No broker, but what the machine's sockets cost each of them: copies the PUBLISH packets of a
- * connection to the one subscriber of its first topic, and acknowledges them. It checks and keeps
- * nothing, and knows just the MQTT 3.1.1 that pairs at QoS 0 and 1 speak. One thread.
+ * A relay that measures the cost of the sockets alone. It copies a connection's PUBLISH packets to
+ * the one subscriber of its first topic, and acknowledges them. It validates and stores nothing,
+ * and supports only the MQTT 3.1.1 that pairs use at QoS 0 and 1. One thread.
  */
 public final class RelayMain {
     private static final int CONNECT = 1;
@@ -108,7 +108,7 @@ public final class RelayMain {
             in.compact();
         }
 
-        /** False if the next packet has not come whole. */
+        /** False if the next packet is incomplete. */
         private boolean takePacket() {
             int start = in.position();
             int body = start + 1;
@@ -184,7 +184,9 @@ public final class RelayMain {
             return out;
         }
 
-        /** Waits for a full socket: the load generator always reads. */
+        /**
+         * Spins while the socket is full, which is safe because the load generator always reads.
+         */
         void write() {
             out.flip();
             try {

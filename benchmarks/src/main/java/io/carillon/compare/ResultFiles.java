@@ -14,7 +14,7 @@ import java.util.Map;
 /** Writes the results of a comparison to a folder. */
 record ResultFiles(Path folder) {
 
-    /** Empties what the comparison before left there. */
+    /** Deletes the previous comparison's files. */
     static ResultFiles make(Path folder) {
         ResultFiles files = new ResultFiles(folder.toAbsolutePath());
         try {
@@ -36,7 +36,7 @@ record ResultFiles(Path folder) {
         return folder.resolve("conf");
     }
 
-    /** Keeps how a broker is configured. */
+    /** Saves a broker's configuration. */
     void keepConfiguration(Broker broker) throws IOException {
         for (String file : broker.configuration()) {
             Files.copy(

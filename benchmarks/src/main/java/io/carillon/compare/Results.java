@@ -25,7 +25,7 @@ final class Results {
         return atRest;
     }
 
-    /** Those that got one of the loads, in their order. */
+    /** The brokers that ran one of the loads, in order. */
     List<String> brokers(List<LoadCase> loads) {
         return brokers().stream()
                 .filter(
@@ -54,7 +54,7 @@ final class Results {
         return List.copyOf(names);
     }
 
-    /** The median of what the reports say under that key; NaN if none does. */
+    /** The median of a key over the reports; NaN if none has it. */
     double median(String load, String broker, String key) {
         return Medians.median(values(load, broker, report -> report.number(key)));
     }
@@ -105,7 +105,7 @@ final class Results {
         return List.copyOf(complaints);
     }
 
-    /** True if the generator found fault with Carillon. */
+    /** True if the generator reported a fault for Carillon. */
     boolean carillonFailed() {
         return outcomes.stream()
                 .filter(outcome -> outcome.broker().equals(CARILLON))
@@ -113,7 +113,7 @@ final class Results {
                 .anyMatch(report -> !report.faults().isEmpty());
     }
 
-    /** The most that brokers used while they should have been idle, in cores. */
+    /** The most CPU that brokers used while they should have been idle, in cores. */
     double othersCores() {
         return outcomes.stream().mapToDouble(Outcome::othersCores).max().orElse(0);
     }

@@ -15,7 +15,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /** The load generator's report of one run, by its keys. */
 public record RunReport(Map<?, ?> values) {
-    /** A day of samples and more. */
+    /** Enough for more than a day of samples. */
     private static final int CHARACTERS_MAX = 1 << 26;
 
     /** Reads a report; JSON is YAML too. */
@@ -45,7 +45,7 @@ public record RunReport(Map<?, ?> values) {
                 .max();
     }
 
-    /** What the generator found wrong. */
+    /** The faults that the generator reported. */
     public List<String> faults() {
         return values.get("faults") instanceof List<?> faults
                 ? faults.stream().map(Object::toString).toList()

@@ -1,6 +1,6 @@
 package io.carillon.compare;
 
-/** Loads that stand in one table. */
+/** A group of loads that share a table. */
 enum Section {
     FLEET("Device fleet, one node"),
     FLEET_CLUSTER("Device fleet, three nodes"),

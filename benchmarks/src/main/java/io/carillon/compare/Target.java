@@ -52,7 +52,7 @@ record Target(
                 given.name(), given.host(), given.port(), OptionalInt.empty(), given.pid());
     }
 
-    /** Of all nodes, the first one's at that port. */
+    /** The addresses of all nodes; the first uses that port. */
     String addresses(int atPort) {
         return Stream.concat(
                         Stream.of(host + ":" + atPort),

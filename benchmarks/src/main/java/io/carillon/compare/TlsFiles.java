@@ -22,7 +22,7 @@ public final class TlsFiles {
     public static final String KEY = "server.key";
     static final String KEY_STORE = "server.p12";
 
-    /** Guards nothing: the key is for one run on this machine. */
+    /** Not a secret: the key is for one run on this machine. */
     static final String PASSWORD = "comparison";
 
     private static final String ALIAS = "server";

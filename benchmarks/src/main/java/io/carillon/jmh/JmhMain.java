@@ -87,7 +87,7 @@ public final class JmhMain implements Callable<Integer> {
                 || given.shouldListResultFormats();
     }
 
-    /** What is not said on the command line is ours to say. */
+    /** Fills in the defaults for options that were not given. */
     static Options withDefaults(CommandLineOptions given) {
         ChainedOptionsBuilder options = new OptionsBuilder().parent(given);
         if (given.getProfilers().isEmpty()) {

@@ -6,8 +6,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads of benchmarks: of the kind that event loops have, since Netty uses its buffers and
- * queue entries again only there. The launcher names this class to JMH.
+ * Runs benchmarks on Netty's thread type, because Netty recycles buffers and queue entries only
+ * there. The launcher passes this class to JMH.
  */
 public final class LoopThreads extends ThreadPoolExecutor {
     /** As JMH calls it. Each thread has at most one task, so the queue stays empty or short. */

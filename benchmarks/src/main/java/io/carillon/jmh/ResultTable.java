@@ -15,8 +15,8 @@ import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 
 /**
- * The results as a page of Markdown, all per operation: processor time, time by the clock with the
- * half of its 99.9 % interval, and bytes allocated.
+ * The results as a Markdown page. Per operation, it lists CPU time, wall-clock time with half of
+ * its 99.9 % interval, and allocated bytes.
  */
 record ResultTable(List<String> lines) {
     private static final String ALLOCATED = "gc.alloc.rate.norm";
@@ -73,13 +73,13 @@ record ResultTable(List<String> lines) {
                         extra(result, ALLOCATED));
     }
 
-    /** What a profiler found; nothing where it did not run. */
+    /** A profiler's result; empty if it did not run. */
     private static String extra(RunResult result, String name) {
         Result<?> found = result.getSecondaryResults().get(name);
         return found == null ? "" : number(found.getScore());
     }
 
-    /** Three digits at least where there are that many: more would be noise. */
+    /** About three significant digits; more would be noise. */
     private static String number(double value) {
         if (Double.isNaN(value)) {
             return "";

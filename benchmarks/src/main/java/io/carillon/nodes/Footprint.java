@@ -13,12 +13,12 @@ public final class Footprint {
 
     private Footprint() {}
 
-    /** True if this Java has the tool for it. */
+    /** True if this JDK has jcmd. */
     public static boolean canReportHeap() {
         return Files.isExecutable(JCMD);
     }
 
-    /** Bytes of all objects of a Java process that live; it collects its garbage for that. */
+    /** The size of a Java process's live objects. Triggers a garbage collection. */
     public static long heapBytes(long pid) {
         String histogram = classHistogram(pid);
         String total = histogram.strip().lines().reduce("", (_, line) -> line);

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** A folder that is locked for one run, until that ends in any way. */
+/** A directory that is locked for the duration of one run. */
 public final class WorkFolder implements AutoCloseable {
     private final FileChannel file;
 
@@ -35,7 +35,7 @@ public final class WorkFolder implements AutoCloseable {
                 return new WorkFolder(file);
             }
         } catch (OverlappingFileLockException e) {
-            // Another run of this process has it.
+            // Another run in this process holds the lock.
         }
         file.close();
         throw new HarnessException(

@@ -17,9 +17,9 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** The libraries of the sinks, fed from memory with the same messages, and without positions. */
+/** The sinks' client libraries alone, fed the same messages from memory, without positions. */
 final class PlainClients {
-    /** Of the topic and the table. */
+    /** The name of the topic and of the table. */
     static final String NAME = "carillon_bench";
 
     private static final int BATCH = 5_000;
@@ -59,7 +59,7 @@ final class PlainClients {
         }
     }
 
-    /** Into the table that the sink has made. */
+    /** Writes into the table that the sink created. */
     static Rate postgres(String url, int messages) throws Exception {
         Properties settings = new Properties();
         settings.setProperty("reWriteBatchedInserts", "true");

@@ -4,9 +4,9 @@ import io.carillon.bench.report.ProcessUsage;
 import java.util.List;
 
 /**
- * What a run took.
+ * The result of a run.
  *
- * @param cpuMicros for each message, of the processes that write; not of the target
+ * @param cpuMicros per message, for the writing processes but not the target
  */
 record Rate(double perSecond, double cpuMicros) {
 

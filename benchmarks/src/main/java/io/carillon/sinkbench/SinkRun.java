@@ -43,13 +43,13 @@ final class SinkRun implements AutoCloseable {
                 });
     }
 
-    /** Passing on alone. */
+    /** Measures only the forwarding of a filled queue. */
     Rate fromQueue() throws Exception {
         ctl("pause");
         publish();
         double before = passed();
         ctl("resume");
-        // Some are through by the time that the command has ended.
+        // Some messages are forwarded before the command returns.
         return Rate.of((int) (messages - (passed() - before)), pids(), this::awaitPassed);
     }
 

@@ -1,4 +1,4 @@
-/** The program {@code sinks}: what a sink costs, beside its library fed from memory. */
+/** The program {@code sinks}: measures a sink against its client library alone. */
 @NullMarked
 package io.carillon.sinkbench;
 

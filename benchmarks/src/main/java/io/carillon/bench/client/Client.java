@@ -24,7 +24,7 @@ public abstract class Client extends ChannelInboundHandlerAdapter {
     private final Identity identity;
     private final CompletableFuture<Client> ready = new CompletableFuture<>();
 
-    /** The loop's: true while it will call {@link #endTurn}. */
+    /** Used by the loop: true while a call to {@link #endTurn} is pending. */
     boolean touched;
 
     private @Nullable Channel channel;
@@ -44,12 +44,12 @@ public abstract class Client extends ChannelInboundHandlerAdapter {
         return loop;
     }
 
-    /** Done when the client can begin, or failed with the reason. Any thread. */
+    /** Completes when the client is ready, or fails with the reason. Any thread. */
     public final CompletableFuture<Client> ready() {
         return ready;
     }
 
-    /** Ends the connection as the protocol wants it: the session stays if it is to outlive it. */
+    /** Disconnects gracefully. A persistent session remains. */
     public final void disconnect() {
         boolean first = !closing;
         closing = true;
@@ -65,18 +65,18 @@ public abstract class Client extends ChannelInboundHandlerAdapter {
         return null;
     }
 
-    /** The broker took the connection; by default the client is ready. */
+    /** The broker accepted the connection. By default the client is then ready. */
     protected void connected(Connack connack) {
         becomeReady();
     }
 
-    /** The broker took all filters of a SUBSCRIBE. */
+    /** The broker granted all filters of a SUBSCRIBE. */
     protected void subscribed() {}
 
     /** PUBLISH: its payload begins at {@code at} and takes {@code length} bytes. */
     protected void published(ByteBuf in, int qos, int packetId, int at, int length) {}
 
-    /** Where the topic of the PUBLISH at hand ends. */
+    /** The end offset of the current PUBLISH's topic. */
     protected final int topicEnd() {
         return topicEnd;
     }
@@ -91,7 +91,7 @@ public abstract class Client extends ChannelInboundHandlerAdapter {
 
     protected void pingresp() {}
 
-    /** The last chance to write in this turn; what overrides it ends by calling it. */
+    /** The last chance to write in this turn. An override must call it last. */
     protected void endTurn() {
         flush();
     }
@@ -115,7 +115,7 @@ public abstract class Client extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Where to append what is to be written; goes out at the end of the turn. */
+    /** The output buffer, which is flushed at the end of the turn. */
     protected final ByteBuf out() {
         ByteBuf buffer = out;
         if (buffer == null) {
@@ -126,12 +126,12 @@ public abstract class Client extends ChannelInboundHandlerAdapter {
         return buffer;
     }
 
-    /** False once the connection is gone, or before it is there. */
+    /** True while the connection is open. */
     protected final boolean active() {
         return channel != null && channel.isActive();
     }
 
-    /** Leaves in the socket what the broker sends, or takes it again. */
+    /** Pauses or resumes reading from the socket. */
     protected final void pauseReading(boolean held) {
         if (channel != null) {
             channel.config().setAutoRead(!held);
@@ -166,7 +166,7 @@ public abstract class Client extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Asks whether the broker is there: {@link #pingresp} tells. */
+    /** Sends a PINGREQ; {@link #pingresp} gets the response. */
     public final void ping() {
         if (active()) {
             out().writeBytes(Frames.pingreq());
@@ -304,7 +304,7 @@ public abstract class Client extends ChannelInboundHandlerAdapter {
         var _ = context.close();
     }
 
-    /** Notes why it failed: for callers that wait until it is ready, and for the report. */
+    /** Records a failure, for the report and for callers that wait until the client is ready. */
     final void fail(String why) {
         String fault = "client " + identity.clientId() + ": " + why;
         counters.fault(fault);

@@ -5,14 +5,14 @@ import io.netty.buffer.ByteBuf;
 /**
  * The fields of a CONNACK that the load depends on.
  *
- * @param code 0 if the broker took the connection
- * @param receiveMaximum how many QoS 1 and 2 messages may wait for their acknowledgement
- * @param maximumPacketSize the largest packet that the broker takes, in bytes
+ * @param code 0 if the broker accepted the connection
+ * @param receiveMaximum how many QoS 1 and 2 messages may be unacknowledged
+ * @param maximumPacketSize the largest packet that the broker accepts, in bytes
  */
 record Connack(int code, boolean sessionPresent, int receiveMaximum, int maximumPacketSize) {
     private static final int NO_LIMIT = 65_535;
 
-    /** Reads the packet's variable header; its whole body is there. */
+    /** Reads the variable header of a complete packet. */
     static Connack read(ByteBuf in, int at, int end, Protocol protocol) {
         int code = in.getUnsignedByte(at + 1);
         boolean sessionPresent = (in.getByte(at) & 1) != 0;
@@ -34,7 +34,7 @@ record Connack(int code, boolean sessionPresent, int receiveMaximum, int maximum
         return new Connack(code, sessionPresent, receiveMaximum, maximumPacketSize);
     }
 
-    /** How long the value of a property of CONNACK is. Source: MQTT 5.0, 2.2.2.2. */
+    /** The length of a CONNACK property's value. Source: MQTT 5.0, 2.2.2.2. */
     private static int valueBytes(int property, ByteBuf in, int at) {
         return switch (property) {
             case 0x24, 0x25, 0x28, 0x29, 0x2a -> 1;

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
  * its CONNACK. Closes the oldest when too many are open. Runs on its loop.
  */
 public final class ConnectStorm {
-    /** A broker that refuses is not asked again at once. */
+    /** The delay before retrying after a rejection. */
     private static final long AFTER_FAILURE_MILLIS = 100;
 
     private final LoadLoop loop;
@@ -23,10 +23,10 @@ public final class ConnectStorm {
     private boolean stopped;
 
     /**
-     * A storm that rests before {@link #start}.
+     * Creates a storm that is idle until {@link #start}.
      *
-     * @param dialling makes a client of that loop and begins to connect it
-     * @param connectingMax connections on their way to CONNACK at a time
+     * @param dialling creates a client on that loop and starts connecting it
+     * @param connectingMax how many connections wait for CONNACK at a time
      * @param keep how many stay open
      */
     public ConnectStorm(LoadLoop loop, Supplier<Client> dialling, int connectingMax, int keep) {
@@ -46,7 +46,7 @@ public final class ConnectStorm {
         }
     }
 
-    /** Begins nothing new; what is on its way may end. */
+    /** Opens no more connections. Pending ones may complete. */
     public void stop() {
         stopped = true;
     }
@@ -62,12 +62,12 @@ public final class ConnectStorm {
         return connecting;
     }
 
-    /** Connections that the broker took so far. */
+    /** The connections accepted so far. */
     public long connected() {
         return connected;
     }
 
-    /** Connections that did not come about. */
+    /** The connections that failed. */
     public long failed() {
         return failed;
     }

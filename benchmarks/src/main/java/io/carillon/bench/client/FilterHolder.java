@@ -10,7 +10,7 @@ import java.util.List;
 public final class FilterHolder extends Client {
     static final int FILTERS_PER_PACKET_MAX = 200;
 
-    /** Brokers take such a packet also where they are set up for small ones. */
+    /** Small enough for brokers with a low packet size limit. */
     static final int PACKET_BYTES_MAX = 16 << 10;
 
     private final List<byte[]> filters;
@@ -42,7 +42,7 @@ public final class FilterHolder extends Client {
         asked = end;
     }
 
-    /** Where the packet that begins with that filter ends: at least one is in it. */
+    /** The end index of the packet that starts with that filter. It has at least one filter. */
     private int end(int from) {
         int bytes = Frames.SUBSCRIBE_HEAD_BYTES_MAX;
         int end = from;

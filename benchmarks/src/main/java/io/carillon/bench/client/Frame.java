@@ -40,7 +40,7 @@ final class Frame {
         return number((int) (value >>> 16)).number((int) value);
     }
 
-    /** Bytes after their length in two bytes. */
+    /** Bytes, preceded by a two-byte length. */
     Frame text(byte[] value) {
         return number(value.length).raw(value);
     }
@@ -51,7 +51,7 @@ final class Frame {
         return this;
     }
 
-    /** Where the next part goes. */
+    /** The write position. */
     int position() {
         return position;
     }

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the packets that a connection sends rarely. */
 public final class Frames {
-    /** What a SUBSCRIBE takes besides its filters. */
+    /** The size of a SUBSCRIBE without its filters. */
     static final int SUBSCRIBE_HEAD_BYTES_MAX = 1 + 4 + 2 + 1;
 
     private static final int SESSION_EXPIRY = 0x11;
@@ -85,7 +85,7 @@ public final class Frames {
         return frame.bytes();
     }
 
-    /** What a filter takes in a SUBSCRIBE. */
+    /** The encoded size of a filter in a SUBSCRIBE. */
     static int filterBytes(byte[] filter) {
         return 2 + filter.length + 1;
     }

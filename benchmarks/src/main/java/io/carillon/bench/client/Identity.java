@@ -18,7 +18,7 @@ public record Identity(
         @Nullable String user,
         @Nullable String password) {
 
-    /** The same client, going on with its session or not. */
+    /** A copy with another clean-start flag. */
     public Identity withCleanStart(boolean clean) {
         return new Identity(
                 protocol, clientId, clean, sessionExpirySeconds, keepAliveSeconds, user, password);

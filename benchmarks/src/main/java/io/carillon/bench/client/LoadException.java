@@ -1,6 +1,6 @@
 package io.carillon.bench.client;
 
-/** A client that could not connect or subscribe; the message says why and what to look at. */
+/** A client could not connect or subscribe. The message has the cause and what to check. */
 public final class LoadException extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -30,7 +30,7 @@ public final class LoadLoop {
         return events;
     }
 
-    /** What its sockets are read into. */
+    /** The read buffer of its sockets. */
     LoopBuffer reads() {
         return reads;
     }
@@ -53,19 +53,19 @@ public final class LoadLoop {
         return pubackLatency;
     }
 
-    /** Forgets what was timed so far. */
+    /** Clears the latency histograms. */
     public void clearTimes() {
         latency.clear();
         lateness.clear();
         pubackLatency.clear();
     }
 
-    /** When the clients last began to write: the time that messages of this turn carry. */
+    /** When the current turn began to write, which is the timestamp of its messages. */
     long turnNanos() {
         return turnNanos;
     }
 
-    /** Has {@link Client#endTurn} called once, after the sockets that are ready now. */
+    /** Schedules one call to {@link Client#endTurn}, after the sockets that are ready now. */
     void touch(Client client) {
         if (client.touched) {
             return;

@@ -69,7 +69,8 @@ public final class LoadLoops implements AutoCloseable {
                         .handler(transport.wrap(client, to));
         if (source != null) {
             if (Epoll.isAvailable()) {
-                // The port is chosen when the peer is known: each pair of addresses has them all.
+                // Defers the choice of port until the peer is known, so each address pair has the
+                // whole range.
                 bootstrap.option(EpollChannelOption.IP_BIND_ADDRESS_NO_PORT, true);
             }
             bootstrap.localAddress(source);
@@ -100,17 +101,17 @@ public final class LoadLoops implements AutoCloseable {
         return Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class;
     }
 
-    /** What lies between TCP and MQTT. */
+    /** The layers between TCP and MQTT. */
     public Transport transport() {
         return transport;
     }
 
-    /** All loops, in the order in which {@link #loop} gives them out. */
+    /** All loops, in the order in which {@link #loop} assigns them. */
     public List<LoadLoop> all() {
         return List.copyOf(loops);
     }
 
-    /** Does something on each loop's thread and waits until all have. */
+    /** Runs an action on each loop's thread, and waits for all. */
     public void onEach(Consumer<LoadLoop> action) {
         collect(
                 loop -> {
@@ -119,7 +120,7 @@ public final class LoadLoops implements AutoCloseable {
                 });
     }
 
-    /** What all clients have counted so far. */
+    /** The sum of all clients' counters. */
     public CounterSnapshot snapshot() {
         return collect(loop -> loop.counters().snapshot()).stream()
                 .reduce(CounterSnapshot.ZERO, CounterSnapshot::plus);
@@ -137,7 +138,7 @@ public final class LoadLoops implements AutoCloseable {
         return sum(LoadLoop::latency);
     }
 
-    /** The same of what {@link LoadLoop#lateness} tells. */
+    /** The same for {@link LoadLoop#lateness}. */
     public Latency lateness() {
         return sum(LoadLoop::lateness);
     }

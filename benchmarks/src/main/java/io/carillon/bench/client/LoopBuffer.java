@@ -22,7 +22,7 @@ final class LoopBuffer extends DefaultMaxMessagesRecvByteBufAllocator {
         return new Reads();
     }
 
-    /** Frees the buffer; what is read from now on gets buffers of its own. */
+    /** Frees the buffer. Later reads allocate their own. */
     void close() {
         closed = true;
         if (buffer != null) {

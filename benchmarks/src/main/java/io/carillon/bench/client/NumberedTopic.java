@@ -3,8 +3,8 @@ package io.carillon.bench.client;
 import io.netty.buffer.ByteBuf;
 
 /**
- * Topics that end in a level of eight digits, the number of the message in base 16: as many
- * distinct topics of one length as a run needs.
+ * Topics whose last level is the message's number in eight hexadecimal digits. This gives any
+ * number of distinct topics of equal length.
  */
 final class NumberedTopic {
     private static final int DIGITS = 8;
@@ -17,7 +17,7 @@ final class NumberedTopic {
         return Frame.utf8(prefix + "0".repeat(DIGITS));
     }
 
-    /** Writes a number over the digits that end there. */
+    /** Overwrites the digits that end at that offset. */
     static void set(ByteBuf buffer, int end, long number) {
         long rest = number;
         for (int i = 1; i <= DIGITS; i++) {
@@ -26,7 +26,7 @@ final class NumberedTopic {
         }
     }
 
-    /** The number whose digits end there; of another topic it may be any. */
+    /** Reads the digits that end at that offset. The result is arbitrary for other topics. */
     static long number(ByteBuf buffer, int end) {
         long number = 0;
         for (int i = DIGITS; i > 0; i--) {

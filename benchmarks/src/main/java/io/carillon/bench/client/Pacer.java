@@ -9,7 +9,9 @@ import java.util.concurrent.TimeUnit;
  * of the same interval. Ends by itself when none of them sends any more. Runs on the loop's thread.
  */
 public final class Pacer implements Runnable {
-    /** What is due within so short a time is sent together: a wake-up costs more than a message. */
+    /**
+     * Messages due within this time are sent together, because a wake-up costs more than a message.
+     */
     private static final long NAP_MIN_NANOS = TimeUnit.MICROSECONDS.toNanos(20);
 
     private final LoadLoop loop;

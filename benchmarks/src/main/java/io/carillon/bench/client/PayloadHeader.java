@@ -9,7 +9,7 @@ import io.netty.buffer.ByteBuf;
  * publisher and subscriber may be two of them.
  */
 final class PayloadHeader {
-    /** What a payload needs at least. */
+    /** The minimum payload size. */
     static final int BYTES = 20;
 
     private static final int NUMBER = 4;

@@ -5,18 +5,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that publishes numbered messages to one topic as fast as its window, and where it has
- * one its schedule, lets it.
+ * A client that publishes numbered messages to one topic, as fast as its window and optional
+ * schedule allow.
  *
- * <p>The window is closed twice: so many messages may wait for their acknowledgement (QoS 1 and 2),
- * and so many for their delivery to all subscribers, so that a broker that acknowledges faster than
- * it delivers is not measured filling its queues.
+ * <p>The window limits both unacknowledged messages (QoS 1 and 2) and undelivered ones. So a broker
+ * that acknowledges faster than it delivers is not measured while it fills its queues.
  */
 public sealed class Publisher extends Sender permits Device {
     /** Publishes until {@link #stop}. */
     public static final long NO_LIMIT = Long.MAX_VALUE;
 
-    /** The least payload: number and time stand in it. */
+    /** The minimum payload, which holds the sequence number and timestamp. */
     public static final int PAYLOAD_MIN_BYTES = PayloadHeader.BYTES;
 
     private final PublishFrame frame;
@@ -56,22 +55,22 @@ public sealed class Publisher extends Sender permits Device {
         this.receivers = receivers;
     }
 
-    /** Publishes so many messages more, or without end. */
+    /** Publishes that many more messages, or without limit. */
     public void start(long messages) {
         limit = messages == NO_LIMIT ? NO_LIMIT : sent + messages;
         loop.touch(this);
     }
 
     /**
-     * Publishes so many messages, or without end, each not before it is due. To be called once; a
-     * {@link Pacer} wakes it.
+     * Publishes that many messages, or without limit, on a schedule. Call once; a {@link Pacer}
+     * wakes it.
      */
     public void start(long messages, Schedule when) {
         schedule = when;
         limit = messages;
     }
 
-    /** When its messages are due; it has been started with that. */
+    /** The schedule that it was started with. */
     Schedule schedule() {
         return Objects.requireNonNull(schedule);
     }
@@ -81,17 +80,17 @@ public sealed class Publisher extends Sender permits Device {
         return sent < limit;
     }
 
-    /** Sends nothing more; what is on its way stays. */
+    /** Stops sending. Messages in flight continue. */
     public void stop() {
         limit = sent;
     }
 
-    /** Which publisher of the run it is; its messages carry it. */
+    /** Its index in the run, which its messages carry. */
     public int number() {
         return number;
     }
 
-    /** Messages sent: the numbers 0 to one less have been used. */
+    /** The number of messages sent, which is also the next sequence number. */
     public long sent() {
         return sent;
     }
@@ -101,14 +100,14 @@ public sealed class Publisher extends Sender permits Device {
         return sent >= limit && allAcknowledged();
     }
 
-    /** Subscribers have got so many. */
+    /** Subscribers have received that many messages. */
     void delivered(int messages) {
         undelivered -= messages;
         heard += messages;
         loop.touch(this);
     }
 
-    /** To be called each second: opens the window again if what it waits for seems lost. */
+    /** Call each second. Reopens the window if the awaited messages seem lost. */
     public void tick() {
         if (undelivered > 0 && heard == heardAtTick && sent < limit && receivers > 0) {
             undelivered = 0;
@@ -152,7 +151,7 @@ public sealed class Publisher extends Sender permits Device {
     /** Called for each message, with the time from which its latency counts. */
     void written(int packetId, long nanos) {}
 
-    /** When a message counts as sent: when it was due, or else now. */
+    /** A message's timestamp: its due time, or now without a schedule. */
     private long timeOf(long message) {
         long nanos = loop.turnNanos();
         if (schedule == null) {

@@ -14,7 +14,7 @@ abstract class Receiver extends Client {
         super(loop, identity);
     }
 
-    /** A message has come, with its payload in there. */
+    /** Handles a message whose payload is in the buffer. */
     abstract void receive(ByteBuf in, int at, int length);
 
     @Override

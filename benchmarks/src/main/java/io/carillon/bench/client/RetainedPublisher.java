@@ -31,12 +31,12 @@ public final class RetainedPublisher extends Sender {
         frame = setting;
     }
 
-    /** Sets the messages of so many topics. */
+    /** Sets the retained messages of that many topics. */
     public void set(long messages) {
         start(setting, messages);
     }
 
-    /** Clears so many topics. */
+    /** Clears that many topics. */
     public void clear(long messages) {
         start(clearing, messages);
     }

@@ -23,12 +23,12 @@ public final class RetainedReader extends Receiver {
         }
     }
 
-    /** Subscribes: what is retained comes. */
+    /** Subscribes, which requests the retained messages. */
     public void subscribe() {
         out().writeBytes(Frames.subscribe(protocol(), 1, filter, qos));
     }
 
-    /** Distinct messages that came. */
+    /** The distinct messages received. */
     public long messages() {
         long sum = 0;
         for (BitSet each : got) {
@@ -37,12 +37,12 @@ public final class RetainedReader extends Receiver {
         return sum;
     }
 
-    /** Messages that came on another topic than their own. */
+    /** The messages received on the wrong topic. */
     public long wrong() {
         return wrong;
     }
 
-    /** Messages that had come before. */
+    /** The duplicates received. */
     public long doubled() {
         return doubled;
     }

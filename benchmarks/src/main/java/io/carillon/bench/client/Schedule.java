@@ -34,7 +34,7 @@ public record Schedule(long firstNanos, double intervalNanos) {
             return 0;
         }
         long due = (long) ((nanos - firstNanos) / intervalNanos);
-        // A division that rounds must not hold a message back for a whole interval.
+        // A rounding error must not delay a message by a whole interval.
         while (nanosOf(due) <= nanos) {
             due++;
         }

@@ -4,7 +4,7 @@ package io.carillon.bench.client;
 abstract class Sender extends Client {
     private static final int REFUSED = 0x80;
 
-    /** Packet identifiers that are free, as a stack; the same few are used again and again. */
+    /** A stack of free packet identifiers, so that the same few are reused. */
     private final char[] freeIds;
 
     private int freeCount;
@@ -18,7 +18,7 @@ abstract class Sender extends Client {
         freeIds = new char[ids];
     }
 
-    /** How many messages may be sent that want an acknowledgement. */
+    /** How many more messages may be in flight. */
     final int freeIds() {
         return freeCount;
     }
@@ -33,7 +33,7 @@ abstract class Sender extends Client {
         return freeCount == usableIds;
     }
 
-    /** A message will not be delivered. */
+    /** The broker rejected a message, so it will not be delivered. */
     void refused() {}
 
     @Override

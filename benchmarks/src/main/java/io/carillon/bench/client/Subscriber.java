@@ -49,7 +49,7 @@ public final class Subscriber extends Receiver {
                 new SubscriberDeliveryCheck(publishers.size()));
     }
 
-    /** The same, with a check of what it is to receive of those publishers. */
+    /** The same, with a custom delivery check. */
     public Subscriber(
             LoadLoop loop,
             Identity identity,
@@ -74,12 +74,12 @@ public final class Subscriber extends Receiver {
         return qos;
     }
 
-    /** Number of the first publisher that it hears. */
+    /** The index of its first publisher. */
     public int first() {
         return first;
     }
 
-    /** What came from each publisher, {@link #first} first; for its loop's thread. */
+    /** The messages received per publisher, starting with {@link #first}. On its loop's thread. */
     public DeliveryCheck deliveryCheck() {
         return deliveryCheck;
     }
@@ -94,7 +94,7 @@ public final class Subscriber extends Receiver {
         }
     }
 
-    /** Reads what waits for it. */
+    /** Resumes reading its backlog. */
     public void resume() {
         pauseReading(false);
     }

@@ -2,7 +2,7 @@ package io.carillon.bench.client;
 
 import io.netty.buffer.ByteBuf;
 
-/** A variable byte integer of one to four bytes, read where it lies. */
+/** Reads a variable byte integer of one to four bytes in place. */
 public final class VariableInt {
     private VariableInt() {}
 
@@ -18,7 +18,7 @@ public final class VariableInt {
         throw new IllegalStateException("a length of more than four bytes");
     }
 
-    /** How many bytes it takes. */
+    /** Its encoded size. */
     public static int size(ByteBuf in, int at) {
         int size = 1;
         while (in.getByte(at + size - 1) < 0) {

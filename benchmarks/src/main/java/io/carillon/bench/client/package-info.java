@@ -1,7 +1,7 @@
 /**
- * A lean MQTT client for load: frames made beforehand, packets parsed where the socket put them,
- * one write per turn of an event loop. It keeps to the protocol but serves nothing that load does
- * not need; correctness of the broker is proved elsewhere, with the broker's own codec.
+ * A minimal MQTT client for load: pre-encoded frames, packets parsed in the read buffer, and one
+ * write per event loop turn. It follows the protocol, but supports only what the load needs. The
+ * broker's correctness is tested elsewhere, with its own codec.
  */
 @NullMarked
 package io.carillon.bench.client;

@@ -16,7 +16,7 @@ public record Axis(DoubleUnaryOperator place, List<Tick> ticks) {
 
     private static final int STEPS = 4;
 
-    /** From {@code low} to {@code high}, even steps with round numbers. */
+    /** A linear axis from {@code low} to {@code high}, with round ticks. */
     public static Axis linear(double low, double high) {
         double step = roundStep(high - low);
         double first = Math.floor(low / step) * step;
@@ -36,7 +36,7 @@ public record Axis(DoubleUnaryOperator place, List<Tick> ticks) {
                 even.ticks.stream().filter(tick -> tick.value <= high).toList());
     }
 
-    /** By powers of ten that hold both values; neither is zero. */
+    /** A logarithmic axis that spans both values, which must not be zero. */
     public static Axis logarithmic(double low, double high) {
         double first = Math.floor(Math.log10(low) + 1e-9);
         double last = Math.max(first + 1, Math.ceil(Math.log10(high) - 1e-9));
@@ -48,7 +48,10 @@ public record Axis(DoubleUnaryOperator place, List<Tick> ticks) {
         return new Axis(value -> (Math.log10(value) - first) / (last - first), ticks);
     }
 
-    /** Percentiles, each further nine as wide as the one before, up to {@code highest} percent. */
+    /**
+     * A percentile axis up to {@code highest} percent, on which each additional nine has the same
+     * width.
+     */
     public static Axis percentiles(double highest) {
         double nines = Math.max(1, nines(highest));
         List<Tick> ticks = new ArrayList<>(List.of(new Tick(50, "50 %")));
@@ -60,7 +63,7 @@ public record Axis(DoubleUnaryOperator place, List<Tick> ticks) {
         return new Axis(value -> Math.min(1, nines(value) / nines), ticks);
     }
 
-    /** The place of a value between 0 and 1. */
+    /** The position of a value, between 0 and 1. */
     double position(double value) {
         return Math.clamp(place.applyAsDouble(value), 0, 1);
     }

@@ -20,9 +20,9 @@ public record Drawing(int width, int height, List<Shape> shapes) {
     }
 
     /**
-     * Writes it as what the file's name ends with, .svg or .png.
+     * Writes it as SVG or PNG, by the file's extension.
      *
-     * @throws IOException if the file cannot be written, or if its name ends otherwise
+     * @throws IOException if the file cannot be written, or has another extension
      */
     public void write(Path file) throws IOException {
         String name = file.toString().toLowerCase(Locale.ROOT);

@@ -47,7 +47,7 @@ public record LineChart(String title, Axis across, Axis up, List<Series> series,
         double end = right;
         for (Series line : series.reversed()) {
             shapes.add(new Shape.Label(end, y, line.name(), 11, Anchor.END, line.color()));
-            // Letters are about so wide; a little more is no harm.
+            // An estimate of the character width, on the generous side.
             end -= line.name().length() * 6.4 + 14;
         }
     }

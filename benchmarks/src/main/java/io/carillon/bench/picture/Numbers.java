@@ -11,12 +11,12 @@ public final class Numbers {
 
     private Numbers() {}
 
-    /** For example 0.09, 8.00, 640, 37.0k, 1.83M; "–" for what is no number. */
+    /** For example 0.09, 8.00, 640, 37.0k or 1.83M; "–" if the value is not finite. */
     public static String brief(double value) {
         return Double.isFinite(value) ? scaled(value, Numbers::digits) : "–";
     }
 
-    /** A round number without digits that say nothing, such as 0.2, 2.5k or 1M. */
+    /** A round number without trailing zeros, such as 0.2, 2.5k or 1M. */
     static String round(double value) {
         return scaled(
                 value,

@@ -10,7 +10,7 @@ import java.util.List;
 public final class CompilerUsage {
     private CompilerUsage() {}
 
-    /** Of the threads that are there now, in microseconds; 0 of other programs. */
+    /** The total of the current compiler threads, in microseconds; 0 for other programs. */
     public static long cpuMicros(List<Long> pids) throws IOException {
         long micros = 0;
         for (long pid : pids) {

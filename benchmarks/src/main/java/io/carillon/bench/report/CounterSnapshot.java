@@ -35,12 +35,12 @@ public record CounterSnapshot(
                 Math.max(lastDeliveryNanos, other.lastDeliveryNanos));
     }
 
-    /** Grows as long as anything happens. */
+    /** Increases with any activity. */
     public long activity() {
         return sent + acknowledged + refused + delivered;
     }
 
-    /** What was counted since an earlier snapshot; the time of the last delivery stays. */
+    /** The difference from an earlier snapshot. The time of the last delivery is kept. */
     public CounterSnapshot since(CounterSnapshot earlier) {
         return new CounterSnapshot(
                 sent - earlier.sent,

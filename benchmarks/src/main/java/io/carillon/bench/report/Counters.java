@@ -18,7 +18,7 @@ public final class Counters {
 
     private @Nullable String firstFault;
 
-    /** Keeps the first fault, which is mostly the cause of the others. */
+    /** Keeps the first fault, which usually causes the others. */
     public void fault(String fault) {
         if (firstFault == null) {
             firstFault = fault;

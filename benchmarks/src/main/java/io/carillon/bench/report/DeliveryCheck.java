@@ -5,18 +5,18 @@ package io.carillon.bench.report;
  * Publishers are indexed from 0 among those that it receives from. One thread.
  */
 public sealed interface DeliveryCheck permits SubscriberDeliveryCheck, SharedDeliveryCheck {
-    /** Takes the next message as it arrives. */
+    /** Records the next message in arrival order. */
     void receive(int publisher, long number);
 
-    /** How many publishers it hears. */
+    /** The number of its publishers. */
     int publishers();
 
-    /** Of the first {@code sent} messages of a publisher, those that never came. */
+    /** How many of a publisher's first {@code sent} messages never arrived. */
     long lost(int publisher, long sent);
 
-    /** Messages that had come before. */
+    /** The number of duplicates. */
     long doubled();
 
-    /** Messages that came after one of the same publisher with a higher number. */
+    /** The messages that arrived after a later one from the same publisher. */
     long reordered();
 }

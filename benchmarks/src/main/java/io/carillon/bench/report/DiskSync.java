@@ -20,9 +20,9 @@ public record DiskSync(double perSecond, Latency latency) {
     private static final long MEASURE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /**
-     * Appends for two seconds to a file of its own, which it deletes.
+     * Appends to a temporary file for two seconds.
      *
-     * @throws IOException if the folder can't be written to
+     * @throws IOException if the directory is not writable
      */
     public static DiskSync measure(Path folder) throws IOException {
         Path file = Files.createTempFile(folder, "sync", ".bench");

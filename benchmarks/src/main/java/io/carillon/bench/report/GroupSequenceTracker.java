@@ -7,7 +7,7 @@ import java.util.Arrays;
  * receive its sequence numbers 0, 1, 2… in any order. One thread.
  */
 public final class GroupSequenceTracker {
-    /** A bit for each of the numbers from {@link #base} on, at its place modulo the span. */
+    /** A ring of bits for the sequence numbers from {@link #base} on. */
     private final long[] seen;
 
     private final int span;
@@ -19,10 +19,10 @@ public final class GroupSequenceTracker {
     private long doubled;
 
     /**
-     * A numbering of nothing yet.
+     * Creates an empty tracker.
      *
-     * @param span numbers remembered, a power of two from 64 on. A message that is so much older
-     *     than the newest counts as doubled, and stays lost
+     * @param span the numbers remembered, a power of two from 64 on. A message that is further
+     *     behind the newest counts as a duplicate, and stays lost
      */
     public GroupSequenceTracker(int span) {
         if (span < Long.SIZE || Integer.bitCount(span) != 1) {
@@ -32,7 +32,7 @@ public final class GroupSequenceTracker {
         this.seen = new long[span / Long.SIZE];
     }
 
-    /** Takes a message; false if it had come before. */
+    /** Records a message; false if it is a duplicate. */
     public boolean receive(long number) {
         if (number >= base + span) {
             forgetUpTo(number);
@@ -60,12 +60,12 @@ public final class GroupSequenceTracker {
         }
     }
 
-    /** Of the first {@code sent} numbers, those that never came. */
+    /** How many of the first {@code sent} numbers never arrived. */
     public long lost(long sent) {
         return Math.max(0, sent - distinct);
     }
 
-    /** Messages that had come before. */
+    /** The number of duplicates. */
     public long doubled() {
         return doubled;
     }

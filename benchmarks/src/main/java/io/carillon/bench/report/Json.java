@@ -59,7 +59,7 @@ public final class Json {
                             .collect(Collectors.joining(", ", "{", "}"));
             case Collection<?> list ->
                     list.stream().map(Json::inline).collect(Collectors.joining(", ", "[", "]"));
-            // JSON has no word for what a division by zero leaves.
+            // JSON has no NaN or infinity.
             case Double number when !Double.isFinite(number) -> "null";
             case Double number -> String.format(Locale.ROOT, "%.3f", number);
             case Number number -> number.toString();

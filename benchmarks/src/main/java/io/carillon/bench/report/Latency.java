@@ -10,7 +10,9 @@ import org.HdrHistogram.HistogramIterationValue;
  * A histogram of times from publisher to subscriber, with three digits, up to a minute. One thread.
  */
 public final class Latency {
-    /** One message of so many is timed: reading the clock costs as much as counting. */
+    /**
+     * Only one in this many messages is timed, because reading the clock costs as much as counting.
+     */
     private static final int SAMPLE_EVERY = 16;
 
     private static final long HIGHEST_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -28,7 +30,7 @@ public final class Latency {
     private final Histogram histogram = new Histogram(LOWEST_NANOS, HIGHEST_NANOS, 3);
     private int sampleEvery = SAMPLE_EVERY;
 
-    /** Has every message timed from now on. */
+    /** Times every message from now on. */
     public void timeAll() {
         sampleEvery = 1;
     }
@@ -38,7 +40,7 @@ public final class Latency {
         return number % sampleEvery == 0;
     }
 
-    /** Records a time; longer ones than a minute count as a minute. */
+    /** Records a latency, capped at one minute. */
     public void record(long nanos) {
         histogram.recordValue(Math.clamp(nanos, 0, HIGHEST_NANOS));
     }
@@ -55,12 +57,12 @@ public final class Latency {
         return histogram.getTotalCount();
     }
 
-    /** The time that so many percent of the messages did not exceed, in microseconds. */
+    /** The latency at a percentile, in microseconds. */
     public double percentileMicros(double percent) {
         return histogram.getValueAtPercentile(percent) / 1_000.0;
     }
 
-    /** How the times are spread, with more steps the rarer they are. */
+    /** The distribution, with finer steps toward the tail. */
     public List<Step> curve() {
         List<Step> curve = new ArrayList<>();
         for (HistogramIterationValue value : histogram.percentiles(STEPS_PER_HALVING)) {

@@ -18,13 +18,13 @@ import java.util.stream.Stream;
 public record ProcessUsage(long cpuMicros, long residentBytes) {
     public static final ProcessUsage ZERO = new ProcessUsage(0, 0);
 
-    /** Linux counts in hundredths of a second for user programs on every architecture of today. */
+    /** Linux reports CPU time in hundredths of a second on all current architectures. */
     private static final long MICROS_PER_TICK = 10_000;
 
     /**
      * The sum over those processes.
      *
-     * @throws IOException if one is not there
+     * @throws IOException if one does not exist
      */
     public static ProcessUsage of(List<Long> pids) throws IOException {
         ProcessUsage sum = ZERO;
@@ -66,7 +66,7 @@ public record ProcessUsage(long cpuMicros, long residentBytes) {
     }
 
     static ProcessUsage parse(String stat, String status) {
-        // The second field is the program's name in brackets and may itself hold blanks.
+        // The second field is the program's name in parentheses, and may contain spaces.
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
         long ticks = Long.parseLong(fields[11]) + Long.parseLong(fields[12]);
         long residentKib =

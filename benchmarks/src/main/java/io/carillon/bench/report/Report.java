@@ -33,13 +33,13 @@ public final class Report {
         return this;
     }
 
-    /** Adds what is wrong with the run: a report with a fault makes the program fail. */
+    /** Adds a fault, which makes the program exit with an error. */
     public Report fault(String fault) {
         faults.add(fault);
         return this;
     }
 
-    /** Says what was run, where and when; only programs read it. */
+    /** Adds what was run, where and when. It appears only in the JSON. */
     public Report addMetadata(Map<String, ?> more) {
         about.putAll(more);
         return this;
@@ -55,7 +55,7 @@ public final class Report {
         return samples;
     }
 
-    /** Adds how the times of messages were spread. */
+    /** Adds the latency distribution. */
     public Report latencyCurve(List<Latency.Step> curve) {
         latencyCurve = List.copyOf(curve);
         return this;

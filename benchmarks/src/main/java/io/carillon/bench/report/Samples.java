@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The samples of a run, which begins when this is made, in order. Of a run that is longer than
- * {@link #SAMPLES_MAX} seconds the rest is left out. One thread.
+ * The samples of a run in order, timed from this object's creation. Samples beyond {@link
+ * #SAMPLES_MAX} seconds are dropped. One thread.
  */
 public final class Samples {
     /** Two days: a warm-up of a day, and a day of measuring. */
@@ -21,7 +21,7 @@ public final class Samples {
         }
     }
 
-    /** The second of the run that a value of {@link System#nanoTime} is. */
+    /** Converts a value of {@link System#nanoTime} to seconds since the run began. */
     public double second(long nanos) {
         return (nanos - beganNanos) / (double) TimeUnit.SECONDS.toNanos(1);
     }

@@ -9,7 +9,8 @@ import java.util.TreeMap;
  */
 public final class SequenceTracker {
     /**
-     * Gaps remembered; beyond it the oldest stays lost, and a late message of it counts as doubled.
+     * Beyond this many gaps the oldest stays lost, and a late message from it counts as a
+     * duplicate.
      */
     static final int GAPS_MAX = 1_024;
 
@@ -22,7 +23,7 @@ public final class SequenceTracker {
     /** First number of each gap, and the one after its last. */
     private final TreeMap<Long, Long> gaps = new TreeMap<>();
 
-    /** Takes the next message as it arrives. */
+    /** Records the next message in arrival order. */
     public void receive(long number) {
         received++;
         if (number == next) {
@@ -37,22 +38,22 @@ public final class SequenceTracker {
         }
     }
 
-    /** Messages that came, the doubled ones included. */
+    /** The messages received, including duplicates. */
     public long received() {
         return received;
     }
 
-    /** Messages that had come before. */
+    /** The number of duplicates. */
     public long doubled() {
         return doubled;
     }
 
-    /** Messages that came after one with a higher number. */
+    /** The messages that arrived after one with a higher number. */
     public long reordered() {
         return reordered;
     }
 
-    /** Of the first {@code sent} numbers, those that never came. */
+    /** How many of the first {@code sent} numbers never arrived. */
     public long lost(long sent) {
         return missing + Math.max(0, sent - next);
     }

@@ -10,7 +10,7 @@ public final class SharedDeliveryCheck implements DeliveryCheck {
     private final GroupSequenceTracker[] group;
     private final boolean speaks;
 
-    /** The highest number that came from each publisher. */
+    /** The highest number received from each publisher. */
     private final long[] last;
 
     private long reordered;
@@ -33,7 +33,7 @@ public final class SharedDeliveryCheck implements DeliveryCheck {
         return new SharedDeliveryCheck(group, true);
     }
 
-    /** One more member of this one's group, for the same thread. */
+    /** Another member of this group, for the same thread. */
     public SharedDeliveryCheck next() {
         return new SharedDeliveryCheck(group, false);
     }

@@ -15,7 +15,7 @@ final class BackgroundLoad {
     private static final int EVERY_MILLIS = 20;
     private static final int ROUNDS_PER_SECOND = 1_000 / EVERY_MILLIS;
 
-    /** Set each second, all of them. */
+    /** The number of retained messages that are set each second. */
     private static final int RETAINED = 100;
 
     private static final int RETAINED_WINDOW = 1;
@@ -30,7 +30,7 @@ final class BackgroundLoad {
     private long failures;
     private long retained;
 
-    /** What is to go on beside that run; rests before {@link #start}. */
+    /** Creates a load that is idle until {@link #start}. */
     BackgroundLoad(Run run) {
         this.run = run;
         this.setter =
@@ -68,7 +68,7 @@ final class BackgroundLoad {
         run.disconnect(List.of(setter));
     }
 
-    /** Adds what has gone on; to be called after {@link #stop}. */
+    /** Adds its figures. Call after {@link #stop}. */
     void report(Report report) {
         report.add("connects", "clients that came and went", connects)
                 .add("retained", "retained messages set", retained);

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Opens connections as fast as the broker takes them, each from TCP to CONNACK, and closes them by
- * DISCONNECT: what a connection costs when all clients come back at once.
+ * Opens connections as fast as the broker accepts them, from TCP to CONNACK, and closes them with
+ * DISCONNECT. This measures the cost of a connection in a reconnect storm.
  */
 public final class ConnectScenario implements Scenario {
     private static final int LAST_ANSWERS_SECONDS = 10;
@@ -20,7 +20,7 @@ public final class ConnectScenario implements Scenario {
     @Override
     public Report run(Run run) throws LoadException, IOException {
         Settings settings = run.settings();
-        // One alone first: what is wrong with the settings fails here and says why.
+        // A single client connects first, so that wrong settings fail with a clear error.
         List<IdleClient> first =
                 List.of(new IdleClient(run.loops().loop(0), run.transientClient("first", 0)));
         run.connect(first);

@@ -52,7 +52,7 @@ public final class IdleScenario implements Scenario {
         return report;
     }
 
-    /** How many connections still have a broker at their other end, which only they can tell. */
+    /** Counts the connections that are still alive, which only a ping can tell. */
     private static long pingAll(Run run, List<IdleClient> idleClients) {
         run.onEach(idleClients, IdleClient::ping);
         long answered = answered(run, idleClients);

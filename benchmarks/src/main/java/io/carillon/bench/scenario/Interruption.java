@@ -15,7 +15,7 @@ public final class Interruption {
         return latch.getCount() == 0;
     }
 
-    /** Waits so long, or until the run is interrupted: then it is true. */
+    /** Waits for that time; true if the run was interrupted first. */
     public boolean await(long millis) {
         try {
             return latch.await(millis, TimeUnit.MILLISECONDS);

@@ -4,7 +4,7 @@ import io.carillon.bench.client.Subscriber;
 import io.carillon.bench.report.DeliveryCheck;
 import io.carillon.bench.report.Report;
 
-/** Lost, doubled and reordered messages, summed over subscribers. Any thread. */
+/** Lost, duplicate and reordered messages, summed over subscribers. Any thread. */
 final class Losses {
     private long lost;
 
@@ -14,7 +14,7 @@ final class Losses {
     private long doubled;
     private long reordered;
 
-    /** Adds what one subscriber saw of publishers that sent so many messages each. */
+    /** Adds one subscriber's results, given how many messages each publisher sent. */
     synchronized void add(Subscriber subscriber, long[] sent) {
         DeliveryCheck deliveryCheck = subscriber.deliveryCheck();
         long missing = 0;
@@ -27,14 +27,14 @@ final class Losses {
         reordered += deliveryCheck.reordered();
     }
 
-    /** Messages that did not come, yet. */
+    /** The messages that have not arrived yet. */
     synchronized long lost() {
         return lost;
     }
 
     /**
-     * Adds the sums. At QoS 0 a broker may drop messages; none of these runs reconnects, so every
-     * other departure is a fault.
+     * Adds the totals. A broker may drop QoS 0 messages. These runs never reconnect, so every other
+     * deviation is a fault.
      */
     synchronized void report(Report report) {
         report.add("lost", "lost", lost)

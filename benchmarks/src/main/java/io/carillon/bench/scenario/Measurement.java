@@ -16,7 +16,7 @@ record Measurement(
         ProcessUsage broker,
         long compilerMicros,
         long ownCpuNanos) {
-    /** The state of things now. */
+    /** Measures now. */
     static Measurement now(Run run) throws IOException {
         return new Measurement(
                 System.nanoTime(),
@@ -51,7 +51,7 @@ record Measurement(
         return broker.cpuMicros() * 1_000.0 / nanos;
     }
 
-    /** What happened since an earlier moment, as a sample that ends at so many seconds. */
+    /** The difference from an earlier measurement, as a sample that ends at that second. */
     Sample sample(String phase, double atSecond, Measurement earlier) {
         Measurement step = since(earlier);
         return new Sample(
@@ -71,12 +71,12 @@ record Measurement(
                 then == 0 ? nanos : then, snapshot, broker, compilerMicros, ownCpuNanos);
     }
 
-    /** The broker's CPU time for each of so many messages, in microseconds. */
+    /** The broker's CPU time per message, in microseconds. */
     double brokerMicrosPer(long messages) {
         return broker.cpuMicros() / (double) messages;
     }
 
-    /** Adds what the machines worked for so many messages. */
+    /** Adds the CPU time per message. */
     void reportCpu(Report report, Settings settings, String prefix, long messages) {
         report.add(
                 key(prefix, "ownCpuMicrosPerMessage"),

@@ -9,7 +9,7 @@ import java.util.List;
  * +} and one ends in {@code #}.
  */
 final class NonMatchingFilters {
-    /** What the topics that are published to end with, behind the number of their pair. */
+    /** The suffix of the published topics, after the pair's number. */
     static final String TOPIC_END = "/temperature/value";
 
     private final String prefix;
@@ -25,7 +25,7 @@ final class NonMatchingFilters {
         this.sites = sites;
     }
 
-    /** So many of them, dealt to holders in turn. */
+    /** Generates the filters, and distributes them round-robin among the holders. */
     List<List<String>> distribute(int filters, int holders) {
         List<List<String>> hands = new ArrayList<>();
         for (int i = 0; i < holders; i++) {

@@ -10,8 +10,8 @@ import java.io.IOException;
 import java.util.function.Function;
 
 /**
- * Publishers and connected subscribers: connect, warm up, measure for some seconds or so many
- * messages, stop, wait for what is on its way, and check the numbers.
+ * Publishers and connected subscribers: connect, warm up, measure for a time or a message count,
+ * stop, wait for messages in flight, and check the sequence numbers.
  */
 public final class OnlineScenario implements Scenario {
     private final Function<Run, Traffic> topology;
@@ -38,12 +38,12 @@ public final class OnlineScenario implements Scenario {
         return new OnlineScenario(Topologies::fanIn);
     }
 
-    /** Pairs whose every message is timed; the window is to be one message. */
+    /** Pairs with every message timed, for a window of one message. */
     public static Scenario single() {
         return new OnlineScenario(Topologies::pairs, true);
     }
 
-    /** Pairs whose every message is timed; there is to be a rate. */
+    /** Pairs with every message timed, for a fixed rate. */
     public static Scenario latency() {
         return new OnlineScenario(Topologies::pairs, true);
     }
@@ -118,7 +118,9 @@ public final class OnlineScenario implements Scenario {
         return end.since(begin);
     }
 
-    /** Whether this program kept to its schedule: what it is late is part of the latency. */
+    /**
+     * Reports whether the load generator kept its schedule, since its delay is part of the latency.
+     */
     private static void reportSchedule(Report report, Settings settings, Latency lateness) {
         report.add("rate", "rate asked for, messages per second", settings.rate())
                 .add("lateMicrosP50", "sent late p50, µs", lateness.percentileMicros(50))

@@ -11,10 +11,10 @@ import java.util.function.BooleanSupplier;
  * Standard output is kept for the report.
  */
 final class Progress {
-    /** Without any delivery for so long, what has not come will not come. */
+    /** After this long without a delivery, missing messages count as lost. */
     private static final int QUIET_SECONDS = 5;
 
-    /** Less is no sample: the kernel counts CPU time in steps of 10 ms. */
+    /** The shortest sample, because the kernel counts CPU time in steps of 10 ms. */
     private static final long REST_LEAST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final int LOOK_EVERY_MILLIS = 20;
@@ -30,7 +30,7 @@ final class Progress {
         this.last = Measurement.now(run);
     }
 
-    /** Waits so long, or until the run is interrupted. */
+    /** Waits for that time, or until the run is interrupted. */
     void seconds(String phase, int seconds) throws IOException {
         for (int i = 0; i < seconds && !run.interruption().interrupted(); i++) {
             run.interruption().await(1_000);
@@ -49,12 +49,12 @@ final class Progress {
         }
     }
 
-    /** Waits until everything is sent and acknowledged, or nothing moves any more. */
+    /** Waits until everything is sent and acknowledged, or progress stops. */
     void untilSent(String phase) throws IOException {
         until(phase, traffic::sent);
     }
 
-    /** Waits until everything is sent and delivered, or nothing moves any more. */
+    /** Waits until everything is sent and delivered, or progress stops. */
     void untilQuiet(String phase) throws IOException {
         until(phase, () -> traffic.sent() && traffic.losses().lost() == 0);
     }
@@ -82,7 +82,7 @@ final class Progress {
         print(sample(phase, Measurement.now(run)));
     }
 
-    /** What is left of a phase that ended within a second: too short to be printed. */
+    /** Samples the last fraction of a second of a phase, without printing it. */
     private void sampleRemainder(String phase) throws IOException {
         Measurement now = Measurement.now(run);
         if (now.nanos() - last.nanos() > REST_LEAST_NANOS) {

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Retained messages of distinct topics: set, got by a wildcard, cleared. Gives the rate of each and
- * checks that all came, once and on their own topic.
+ * Sets retained messages on distinct topics, reads them with a wildcard, and clears them. Reports
+ * each rate, and checks that each message arrived once and on its own topic.
  */
 public final class RetainedScenario implements Scenario {
     private static final int LOOK_EVERY_MILLIS = 20;
@@ -119,7 +119,7 @@ public final class RetainedScenario implements Scenario {
         }
     }
 
-    /** Waits until it is done, or nothing moves any more. */
+    /** Waits until it is done, or progress stops. */
     private static void until(Run run, BooleanSupplier done) {
         long moved = -1;
         int quiet = 0;

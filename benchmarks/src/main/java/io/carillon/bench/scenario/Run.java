@@ -33,7 +33,7 @@ public record Run(
         String name) {
     private static final int CONNECT_TIMEOUT_SECONDS = 30;
 
-    /** A client that starts afresh. */
+    /** A client with a clean session. */
     Identity transientClient(String role, int number) {
         return new Identity(
                 settings.protocol(),
@@ -71,15 +71,17 @@ public record Run(
     }
 
     /**
-     * Connects clients, the one at place i to {@code address(i)}, and waits until all are ready.
+     * Connects client i to {@code address(i)}, and waits until all are ready.
      *
-     * @throws LoadException if one cannot; the message names it and the reason
+     * @throws LoadException if one fails; the message names it and the reason
      */
     void connect(List<? extends Client> clients) throws LoadException {
         connect(clients, 0);
     }
 
-    /** The same for publishers, which may be meant to be apart from their subscribers. */
+    /**
+     * The same for publishers, which may be configured to use other nodes than their subscribers.
+     */
     void connectPublishers(List<? extends Client> publishers) throws LoadException {
         connect(publishers, settings.apart() ? 1 : 0);
     }
@@ -112,7 +114,7 @@ public record Run(
         }
     }
 
-    /** Begins to connect a client, the address and the source being those of that number. */
+    /** Starts connecting a client, with the target and source address for that number. */
     void startConnecting(Client client, int number) {
         loops.connect(client, address(number), source(number));
     }
@@ -152,7 +154,7 @@ public record Run(
         if (settings.sources() == 0) {
             return null;
         }
-        // Each of several brokers is to be connected to from all of them.
+        // Each broker gets connections from all source addresses.
         int source = client / settings.addresses().size() % settings.sources();
         byte[] address = {127, 0, 0, (byte) (1 + source)};
         try {
@@ -162,7 +164,7 @@ public record Run(
         }
     }
 
-    /** Adds what the connections have to complain about. */
+    /** Adds the faults that the connections recorded. */
     void reportFaults(Report report) {
         CounterSnapshot snapshot = loops.snapshot();
         report.add("refused", "refused by reason code", snapshot.refused())
@@ -171,7 +173,7 @@ public record Run(
         loops.firstFault().ifPresent(report::fault);
     }
 
-    /** Ends the connections of those clients in good order. */
+    /** Disconnects those clients gracefully. */
     void disconnect(List<? extends Client> clients) {
         onEach(clients, Client::disconnect);
     }
@@ -186,7 +188,7 @@ public record Run(
         disconnect(clients);
     }
 
-    /** Does something with each client on its loop's thread and waits until it is done. */
+    /** Runs an action for each client on its loop's thread, and waits for all. */
     <C extends Client> void onEach(List<C> clients, Consumer<C> action) {
         loops.onEach(
                 loop -> clients.stream().filter(client -> client.loop() == loop).forEach(action));

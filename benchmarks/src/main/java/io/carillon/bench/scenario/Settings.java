@@ -68,6 +68,6 @@ public record Settings(
         TransportSettings transport,
         @Nullable String user,
         @Nullable String password) {
-    /** The least payload: number and time stand in it. */
+    /** The minimum payload, which holds the sequence number and timestamp. */
     public static final int PAYLOAD_MIN_BYTES = Publisher.PAYLOAD_MIN_BYTES;
 }

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  */
 record Traffic(Run run, List<Publisher> publishers, List<Subscriber> subscribers) {
 
-    /** Subscribers first: a message that nobody hears is nobody's loss. */
+    /** Subscribers connect first, so that every message has its receivers. */
     void connect() throws LoadException {
         run.connect(subscribers);
         run.connectPublishers(publishers);
@@ -31,7 +31,7 @@ record Traffic(Run run, List<Publisher> publishers, List<Subscriber> subscribers
         return publishers.size() + subscribers.size();
     }
 
-    /** Has each publisher send so many messages more, or at a rate so many in all. */
+    /** Makes each publisher send that many more messages; at a fixed rate, that many in total. */
     void start(long messages) {
         int rate = run.settings().rate();
         if (rate == 0) {
@@ -48,7 +48,7 @@ record Traffic(Run run, List<Publisher> publishers, List<Subscriber> subscribers
         run.loops().onEach(loop -> new Pacer(loop, publishersOn(loop)).run());
     }
 
-    /** Has the subscribers of sessions that were there before read what waits for them. */
+    /** Makes the subscribers of resumed sessions read their backlogs. */
     void resume() {
         run.loops()
                 .onEach(
@@ -62,12 +62,12 @@ record Traffic(Run run, List<Publisher> publishers, List<Subscriber> subscribers
         onPublishers(Publisher::stop);
     }
 
-    /** To be called each second. */
+    /** Call each second. */
     void tick() {
         onPublishers(Publisher::tick);
     }
 
-    /** True when the publishers have nothing left to send or to hear. */
+    /** True when the publishers have nothing left to send or to wait for. */
     boolean sent() {
         AtomicBoolean all = new AtomicBoolean(true);
         onPublishers(
@@ -87,7 +87,7 @@ record Traffic(Run run, List<Publisher> publishers, List<Subscriber> subscribers
         return publishers.stream().filter(publisher -> publisher.loop() == loop).toList();
     }
 
-    /** What the numbers of the messages tell of those sent so far. */
+    /** The losses among the messages sent so far, by their sequence numbers. */
     Losses losses() {
         long[] sent = new long[publishers.size()];
         onPublishers(publisher -> sent[publisher.number()] = publisher.sent());

@@ -9,11 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Puts publishers and subscribers together, group after group. All are numbered through, so that
- * one run may hold several groups; each group's topics begin with its own name.
+ * Builds groups of publishers and subscribers. Numbering continues across groups, so one run can
+ * have several. Each group's topics begin with its name.
  */
 final class TrafficBuilder {
-    /** A group's delivery check remembers so many windows: a member may lag behind the others. */
+    /**
+     * A group's delivery check remembers this many windows, because a member may lag behind the
+     * others.
+     */
     private static final int WINDOWS_REMEMBERED = 4;
 
     private static final int SPAN_MIN = 1_024;
@@ -62,8 +65,8 @@ final class TrafficBuilder {
     }
 
     /**
-     * Each publisher has a topic of its own; the members of each shared group take them between
-     * them. All members of a group have the same loop, which keeps the group's delivery check.
+     * Each publisher has its own topic, and the members of each shared group divide the messages.
+     * All members of a group are on one loop, which holds the group's delivery check.
      */
     TrafficBuilder shared(String name, int qos) {
         Settings settings = run.settings();

@@ -1,8 +1,8 @@
 package io.carillon.bench.scenario;
 
 /**
- * Tells when a broker is warm: its just-in-time compilers are at rest, and a message costs it no
- * less than it did some seconds before. Three JVMs on two cores take half a minute for that.
+ * Detects when a broker is warm: its JIT compilers are idle, and the cost per message has stopped
+ * falling. Three JVMs on two cores take half a minute to get there.
  */
 final class Warmup {
     private static final double COMPILING_CORES_MAX = 0.1;
@@ -24,7 +24,7 @@ final class Warmup {
         return seconds >= secondsMax || seconds >= secondsMin && calm >= CALM_SECONDS;
     }
 
-    /** A second has passed in which so much was done. */
+    /** Records one second and the work done in it. */
     void second(Measurement step, long done) {
         boolean knowsCpu = step.broker().cpuMicros() > 0;
         second((knowsCpu ? step.brokerCores() : 1) / step.perSecond(done), step.compilerCores());

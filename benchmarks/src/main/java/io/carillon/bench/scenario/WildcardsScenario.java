@@ -27,7 +27,7 @@ public final class WildcardsScenario implements Scenario {
         return report;
     }
 
-    /** Clients that are not connected yet, with the filters of the settings between them. */
+    /** Creates unconnected clients that divide the configured filters. */
     static List<FilterHolder> holders(Run run) {
         Settings settings = run.settings();
         List<FilterHolder> holders = new ArrayList<>();

@@ -74,8 +74,8 @@ final class TlsLayer {
     }
 
     SslHandler newHandler(Channel channel, InetSocketAddress to) {
-        // The port is only a key to the sessions; Java's own engine knows no other way to miss
-        // them.
+        // The port is only a key into the session cache. The JDK's engine has no other way to skip
+        // resumption.
         int key = resume ? to.getPort() : fresh.incrementAndGet();
         SslHandler handler = context.newHandler(channel.alloc(), to.getHostString(), key);
         handler.setHandshakeTimeout(HANDSHAKE_TIMEOUT_SECONDS, TimeUnit.SECONDS);

@@ -22,7 +22,7 @@ public final class Transport {
     /**
      * Reads the files that TLS needs.
      *
-     * @throws TransportException if one of them is no good
+     * @throws TransportException if one is unusable
      */
     public static Transport of(TransportSettings settings) throws TransportException {
         TlsSettings tls = settings.tls();
@@ -33,15 +33,14 @@ public final class Transport {
     }
 
     /**
-     * The handler of a new channel to that address: the client itself, or one that puts the layers
-     * before it. The client's channel is active once MQTT may be written, and what it reads is
-     * MQTT.
+     * The handler for a new channel: the client itself, or an initializer that adds the layers
+     * before it. The client sees an active channel once it may write MQTT.
      */
     public ChannelHandler wrap(ChannelHandler client, InetSocketAddress to) {
         return tls == null && webSocket == null ? client : new Layers(client, to);
     }
 
-    /** TLS handshakes so far that resumed no session; 0 without TLS. */
+    /** The full TLS handshakes so far; 0 without TLS. */
     public long fullHandshakes() {
         return tls == null ? 0 : tls.fullHandshakes();
     }

@@ -21,7 +21,7 @@ final class TransportErrors {
         return new TransportException(describe(cause), cause);
     }
 
-    /** The last of the causes, which mostly says most. */
+    /** The root cause, which is usually the most informative. */
     static Throwable root(Throwable cause) {
         Throwable root = cause;
         while (root.getCause() != null) {

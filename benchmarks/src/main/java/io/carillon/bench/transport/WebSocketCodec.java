@@ -15,7 +15,7 @@ import io.netty.util.ReferenceCountUtil;
  * WebSocket is open.
  */
 final class WebSocketCodec extends ChannelDuplexHandler {
-    /** A broker may limit its frames to the size of a packet, and a turn's writes are more. */
+    /** A broker may limit frames to its packet size, which a turn's writes can exceed. */
     private static final int FRAME_BYTES_MAX = 64 << 10;
 
     private boolean open;
@@ -23,7 +23,7 @@ final class WebSocketCodec extends ChannelDuplexHandler {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        // Told when the handshake is done.
+        // Fired after the handshake instead.
     }
 
     @Override

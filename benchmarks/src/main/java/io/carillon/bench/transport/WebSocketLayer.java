@@ -26,7 +26,7 @@ final class WebSocketLayer {
     private final String scheme;
     private final String path;
 
-    /** By address; as many as the user has named. */
+    /** One for each configured address. */
     private final Map<InetSocketAddress, WebSocketClientProtocolConfig> configs =
             new ConcurrentHashMap<>();
 

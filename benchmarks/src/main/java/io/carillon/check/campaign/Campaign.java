@@ -15,9 +15,9 @@ final class Campaign {
     }
 
     /**
-     * A campaign that has not begun.
+     * Creates a campaign.
      *
-     * @param nanos the time
+     * @param nanos the clock
      */
     Campaign(Rounds rounds, Runner runner, Results results, LongSupplier nanos) {
         this.rounds = rounds;

@@ -93,7 +93,7 @@ record Figures(
         findings = List.copyOf(findings);
     }
 
-    /** These, from that campaign too. */
+    /** A copy that also names that campaign. */
     Figures campaign(String words) {
         return plus(
                 new Figures(
@@ -108,7 +108,7 @@ record Figures(
                         List.of()));
     }
 
-    /** Both together. */
+    /** The sum of both. */
     Figures plus(Figures more) {
         return new Figures(
                 joined(campaigns, more.campaigns).stream().distinct().toList(),

@@ -11,8 +11,8 @@ enum Fsync {
     OS("os");
 
     /**
-     * Those that take what is not synced from a disk. All others leave what a process has written,
-     * also if all are killed at once.
+     * The faults that discard unsynced writes. All others keep what a process has written, even if
+     * all nodes are killed at once.
      */
     private static final Set<FaultKind> TAKES_UNSYNCED =
             Set.of(FaultKind.POWER, FaultKind.DISK_FAILS);
@@ -30,16 +30,16 @@ enum Fsync {
     }
 
     /**
-     * True if what was acknowledged is owed after such a fault of one node.
+     * True if acknowledged messages must survive such a fault of one node.
      *
-     * @param replicas of each shard: with three another one has all that was acknowledged, also if
-     *     the node has had a setting that promises less
+     * @param replicas of each shard; with three, another replica has everything acknowledged, even
+     *     if the node ran with a weaker setting
      */
     boolean survives(FaultKind fault, int replicas) {
         return replicas >= REPLICAS_MIN || !loses(fault) && fault != FaultKind.SETTINGS;
     }
 
-    /** True if it is owed, too, if another node has a fault meanwhile. */
+    /** True if they must also survive a concurrent fault of another node. */
     boolean survivesTogether(List<FaultKind> faults) {
         return faults.stream().noneMatch(this::loses);
     }

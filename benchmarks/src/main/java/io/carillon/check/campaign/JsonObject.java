@@ -46,7 +46,7 @@ record JsonObject(String file, Map<?, ?> values) {
         throw invalid(key, "a text");
     }
 
-    /** True if there is such a key with anything but null. */
+    /** True if the key has a non-null value. */
     boolean has(String key) {
         return values.get(key) != null;
     }
@@ -73,7 +73,7 @@ record JsonObject(String file, Map<?, ?> values) {
         return list(key).stream().map(this::object).toList();
     }
 
-    /** The parts of an object that has as many as there happen to be. */
+    /** The members of an object with arbitrary keys. */
     Map<String, JsonObject> objectsByKey(String key) {
         return byKey(key, this::object);
     }

@@ -105,7 +105,7 @@ final class Page {
         return table.text();
     }
 
-    /** Of the shortest ones that are that share of all, how long the longest was felt. */
+    /** The recovery time at that quantile. */
     private static String seconds(Faults of, double share) {
         List<Felt> all =
                 Stream.concat(

@@ -30,14 +30,14 @@ record Round(
         more = List.copyOf(more);
     }
 
-    /** What tells which rounds are of a kind. */
+    /** The label that groups similar rounds. */
     String shape() {
         return nodes == 1
                 ? "1 node, fsync " + fsync.setting()
                 : "%d nodes, %d replicas, fsync %s".formatted(nodes, replicas, fsync.setting());
     }
 
-    /** What the checker is called with to run it, and to run it again. */
+    /** The checker's options that run or repeat it. */
     List<String> options() {
         List<String> options = new ArrayList<>();
         options.addAll(List.of("--nodes", Integer.toString(nodes)));

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * of a round that kept all promises. One thread.
  */
 final class RoundProcess implements Runner {
-    /** For the start of nodes, the end of load, and the verdict, on a machine that is busy. */
+    /** The time for starting nodes, ending the load and judging, on a busy machine. */
     private static final long OVERHEAD_SECONDS = 1_500;
 
     private static final long END_SECONDS = 60;
@@ -93,7 +93,7 @@ final class RoundProcess implements Runner {
         return now.exitValue();
     }
 
-    /** Ends what runs, so that it can take its nodes with it. Any thread. */
+    /** Stops the running round gracefully, so that it stops its nodes. Any thread. */
     private void end() {
         Process now = process;
         if (now != null && now.isAlive()) {
@@ -129,7 +129,7 @@ final class RoundProcess implements Runner {
         }
     }
 
-    /** What the nodes said stays with a round that was not good. */
+    /** The nodes' logs are kept for a round that failed. */
     private static boolean isData(Path file) {
         return Files.isRegularFile(file) && !file.endsWith("output.log");
     }

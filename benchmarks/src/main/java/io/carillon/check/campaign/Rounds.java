@@ -9,10 +9,10 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * The rounds of a campaign. Each is drawn from the campaign's seed and its own number alone, so
- * that any of them can be had without those before.
+ * The rounds of a campaign. Each depends only on the campaign's seed and its own number, so any
+ * round can be generated alone.
  *
- * @param enabled what the nodes get, so that it can be made to fail
+ * @param enabled the facilities that the nodes get for injecting faults
  * @param more options that all rounds have
  */
 record Rounds(long seed, Set<Requirement> enabled, List<String> more) {
@@ -23,10 +23,13 @@ record Rounds(long seed, Set<Requirement> enabled, List<String> more) {
     private static final int SECONDS_MAX = 300;
     private static final int SEEDS = 1_000_000;
 
-    /** How many kinds of faults come together in a round: most often few, so that they show. */
+    /**
+     * How many kinds of fault a round combines; usually few, so that their effects can be told
+     * apart.
+     */
     private static final List<Integer> KINDS = List.of(1, 2, 3, 4, Integer.MAX_VALUE);
 
-    /** Any odd number with bits everywhere: neighbours among seeds and numbers are to differ. */
+    /** An odd number with well-mixed bits, so that neighboring seeds and numbers differ. */
     private static final long SPREAD = 0x9E37_79B9_7F4A_7C15L;
 
     Rounds {

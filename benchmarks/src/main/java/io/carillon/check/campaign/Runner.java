@@ -2,6 +2,6 @@ package io.carillon.check.campaign;
 
 /** Runs a round. */
 interface Runner {
-    /** Runs it to its end, whatever that is; what comes of it never ends a campaign. */
+    /** Runs it to the end. No outcome of a round ends the campaign. */
     Figures run(Round round) throws InterruptedException;
 }

@@ -2,16 +2,16 @@ package io.carillon.check.history;
 
 /** The way a connection ended, as its client saw it. */
 public enum CloseReason {
-    /** The client said DISCONNECT, and the broker closed it. */
+    /** The client sent DISCONNECT, and the broker closed the connection. */
     GOODBYE,
-    /** The client said DISCONNECT, and did not see it closed in time. */
+    /** The client sent DISCONNECT, and the connection was not closed in time. */
     GOODBYE_UNHEARD,
-    /** The client closed it without a word. */
+    /** The client closed it without DISCONNECT. */
     DROPPED,
-    /** The client closed it, as nothing came any more. */
+    /** The client closed it, because nothing arrived any more. */
     SILENT,
-    /** The broker or the system in between closed it. */
+    /** The broker or the network closed it. */
     CLOSED,
-    /** The client closed it long after it had another one; the broker had not. */
+    /** The client closed it long after connecting again, because the broker had not. */
     LEFT_OPEN
 }

@@ -28,8 +28,8 @@ public sealed interface Event {
     /**
      * CONNECT was sent.
      *
-     * @param durable whether the session is to outlive the connection
-     * @param clean whether a session that is there is to be forgotten
+     * @param durable whether the session should outlive the connection
+     * @param clean whether an existing session should be discarded
      * @param will whether it carries a will, whose payload is the connection's number
      */
     record Asked(
@@ -42,7 +42,7 @@ public sealed interface Event {
             boolean will)
             implements OfClient {}
 
-    /** CONNACK came and let it in. */
+    /** CONNACK accepted the connection. */
     record Accepted(long nanos, String client, int connection, boolean sessionPresent)
             implements OfClient {}
 
@@ -51,7 +51,7 @@ public sealed interface Event {
     record SubscribeSent(long nanos, String client, int connection, String filter, int qos)
             implements OfClient {}
 
-    /** SUBACK came and granted it. */
+    /** SUBACK granted the subscription. */
     record Subscribed(long nanos, String client, int connection, String filter, int qos)
             implements OfClient {}
 
@@ -77,18 +77,18 @@ public sealed interface Event {
             boolean again)
             implements OfMessage {}
 
-    /** PUBACK or PUBREC came, without an error. */
+    /** PUBACK or PUBREC arrived without an error. */
     record Acknowledged(long nanos, String client, int connection, int message)
             implements OfMessage {}
 
-    /** PUBACK or PUBREC came with an error. */
+    /** PUBACK or PUBREC arrived with an error. */
     record Refused(long nanos, String client, int connection, int message, String reason)
             implements OfMessage {}
 
     /**
-     * A message came to an application, which is once for each QoS 2 exchange.
+     * A message reached the application, once per QoS 2 exchange.
      *
-     * @param stored whether it is a retained message that a subscription brought
+     * @param stored whether it is a retained message sent for a new subscription
      */
     record Delivered(
             long nanos,
@@ -101,11 +101,11 @@ public sealed interface Event {
             boolean again)
             implements OfMessage {}
 
-    /** A message came over a connection whose client had been let in over a later one before. */
+    /** A message arrived on a connection whose client had already been accepted on a later one. */
     record Strayed(long nanos, String client, int connection, int message, int qos)
             implements OfMessage {}
 
-    /** The will of a connection came. */
+    /** The will of a connection arrived. */
     record WillDelivered(long nanos, String client, int connection, int ofConnection)
             implements OfClient {}
 
@@ -125,7 +125,8 @@ public sealed interface Event {
     /**
      * The amount of a resource that a node holds.
      *
-     * @param drained false if no client has come yet, true once all that they had is taken away
+     * @param drained false before any client has connected, true after all clients' state is
+     *     removed
      */
     record Held(long nanos, int node, Resource measure, long amount, boolean drained)
             implements Event {}
@@ -199,13 +200,13 @@ public sealed interface Event {
         }
     }
 
-    /** A node did not come back, or a fault could not be inflicted: there were no more. */
+    /** A node did not return, or a fault could not be injected. No more faults followed. */
     record NodeFailed(long nanos, String what) implements Event {}
 
     /** The nodes have a sink for all topics from now on. */
     record SinkOpened(long nanos) implements Event {}
 
-    /** The sink's web service has got a message. */
+    /** The sink's web service received a message. */
     record PassedOn(long nanos, int message) implements Event {}
 
     /** The nodes have a work queue for all topics from now on. */
@@ -283,6 +284,6 @@ public sealed interface Event {
     /** Probing has ended, with this node among the members. */
     record ProbingEnded(long nanos, int node) implements Event {}
 
-    /** The run goes over to its next part. */
+    /** The run enters its next phase. */
     record PhaseBegan(long nanos, Phase phase) implements Event {}
 }

@@ -51,9 +51,9 @@ final class EventLine {
     }
 
     /**
-     * The event of a line.
+     * Parses a line.
      *
-     * @throws IllegalArgumentException if there is none such
+     * @throws IllegalArgumentException if it is invalid
      */
     static Event parse(String line) {
         String[] words = line.split("\t", -1);
@@ -96,7 +96,7 @@ final class EventLine {
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException("unknown value " + word));
         }
-        // The same client and topic a million times is one string.
+        // Client IDs and topics repeat millions of times.
         return word.intern();
     }
 }

@@ -37,7 +37,7 @@ public final class HistoryFile implements Consumer<Event>, AutoCloseable {
     /**
      * Appends an event.
      *
-     * @throws UncheckedIOException if the disk does not take it; the run is worth nothing then
+     * @throws UncheckedIOException if the write fails, which invalidates the run
      */
     @Override
     public void accept(Event event) {
@@ -54,7 +54,7 @@ public final class HistoryFile implements Consumer<Event>, AutoCloseable {
         out.close();
     }
 
-    /** Shows all events of a file, in their order. */
+    /** Reads all events of a file in order. */
     public static void read(Path file, Consumer<Event> reader) throws IOException {
         try (BufferedReader in =
                 new BufferedReader(

@@ -4,10 +4,10 @@ package io.carillon.check.history;
 public enum Phase {
     /** Clients connect, and those that subscribe do so. */
     GATHERING,
-    /** Clients do all that they do, and faults come. */
+    /** Clients run their workloads, and faults are injected. */
     STORM,
-    /** There are no faults and no new messages; what is owed comes. */
+    /** There are no faults and no new messages. Pending messages arrive. */
     SETTLING,
-    /** Everybody was in and idle when this began; or time was up, if it is not reached. */
+    /** All clients were connected and idle. A run that times out never reaches this phase. */
     SETTLED
 }

@@ -16,14 +16,14 @@ public enum Resource {
     UNANSWERED_BYTES("bytes that shards have to answer", "carillon_forward_unanswered_bytes"),
 
     /**
-     * After a collection of all garbage. A node that has worked has loaded classes, filled pools
-     * and caches of a fixed size, and knows the last messages it took, so as to take none twice.
+     * After a full collection. A node that has worked has loaded classes, filled fixed-size pools
+     * and caches, and keeps deduplication state.
      */
     HEAP_BYTES("bytes of heap that live", "", 64L << 20),
 
     /**
-     * Of the data directory. What was deleted goes when its table file is written anew, and the log
-     * when as much has come as the write buffers take.
+     * The data directory's size. Deleted data is reclaimed only by compaction, and the log only
+     * after the write buffers fill.
      */
     DISK_BYTES("bytes of disk", "", 192L << 20);
 
@@ -45,12 +45,12 @@ public enum Resource {
         return meaning;
     }
 
-    /** The node's own name of it; empty if it does not tell. */
+    /** The name of the node's metric; empty if it has none. */
     public String metric() {
         return metric;
     }
 
-    /** How much more there may be in the end than before all clients came. */
+    /** The permitted growth over the baseline. */
     public long growthMax() {
         return moreMax;
     }

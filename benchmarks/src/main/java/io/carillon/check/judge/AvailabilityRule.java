@@ -74,7 +74,7 @@ final class AvailabilityRule implements Rule {
 
     @Override
     public void end() {
-        // All was said when it was due.
+        // Violations were reported as they occurred.
     }
 
     @Override

@@ -54,7 +54,7 @@ final class DrainRule implements Rule {
 
     @Override
     public void end() {
-        // All was said when it was due.
+        // Violations were reported as they occurred.
     }
 
     @Override

@@ -50,7 +50,8 @@ final class DurableDeliveryRule implements Rule {
             }
             case Event.Subscribed sub -> {
                 if (durable.contains(sub.connection()) && !Filters.isShared(sub.filter())) {
-                    // A session that was lost has it a second time; the first one counts.
+                    // A client that lost its session subscribes again; the first subscription
+                    // counts.
                     subscriptions
                             .computeIfAbsent(sub.client(), _ -> new HashMap<>())
                             .putIfAbsent(sub.filter(), new Since(sub.nanos(), sub.qos()));

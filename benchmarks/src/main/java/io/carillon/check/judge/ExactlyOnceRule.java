@@ -35,7 +35,7 @@ final class ExactlyOnceRule implements Rule {
                 }
             }
             case Event.Accepted accepted -> {
-                // The session is another one: what both sides knew is gone.
+                // A new session has none of the previous state.
                 if (!accepted.sessionPresent() || !durable.contains(accepted.connection())) {
                     got.remove(accepted.client());
                 }
@@ -69,7 +69,7 @@ final class ExactlyOnceRule implements Rule {
 
     @Override
     public void end() {
-        // All was said as it came.
+        // Violations were reported as they occurred.
     }
 
     @Override

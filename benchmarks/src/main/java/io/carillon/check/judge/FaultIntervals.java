@@ -22,7 +22,7 @@ final class FaultIntervals {
         }
     }
 
-    /** True if no fault was going on at any time between. */
+    /** True if no fault was active in that interval. */
     boolean noneBetween(long fromNanos, long toNanos) {
         return faults.stream().noneMatch(fault -> fault[0] <= toNanos && fault[1] >= fromNanos)
                 && open.values().stream().noneMatch(from -> from <= toNanos);

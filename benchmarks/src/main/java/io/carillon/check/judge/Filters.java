@@ -7,7 +7,7 @@ import java.util.Map;
 final class Filters {
     private final Map<String, Map<String, Boolean>> known = new HashMap<>();
 
-    /** True if it does, for a shared one by what is shared. */
+    /** True if the filter matches. A shared subscription matches by its inner filter. */
     boolean matches(String filter, String topic) {
         return known.computeIfAbsent(filter, _ -> new HashMap<>())
                 .computeIfAbsent(topic, _ -> compare(pattern(filter).split("/"), topic.split("/")));

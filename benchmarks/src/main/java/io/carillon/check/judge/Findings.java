@@ -11,7 +11,7 @@ final class Findings {
     private final List<Violation> first = new ArrayList<>();
     private long count;
 
-    /** One more, about one message and those clients. */
+    /** Records a violation that concerns those clients and messages. */
     void add(String what, Set<String> clients, Set<Integer> messages, long from, long to) {
         count++;
         if (first.size() < KEPT) {

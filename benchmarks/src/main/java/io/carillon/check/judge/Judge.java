@@ -66,12 +66,12 @@ public final class Judge {
         void read(Consumer<Event> reader) throws IOException;
     }
 
-    /** What the history in a file shows. */
+    /** Judges the history in a file. */
     public static Verdict of(Path history) throws IOException {
         return of(reader -> HistoryFile.read(history, reader));
     }
 
-    /** What some events show, told twice: the second time for the evidence. */
+    /** Judges events. It reads them twice, the second time for the evidence. */
     static Verdict of(Source source) throws IOException {
         Judge judge = new Judge();
         source.read(judge::observe);
@@ -122,7 +122,7 @@ public final class Judge {
     private static void show(Violation violation, Event event, List<String> lines) {
         if (lines.size() < EVENTS_SHOWN && violation.concerns(event)) {
             double seconds = event.nanos() / NANOS_PER_SECOND;
-            // The time stands before the event; in it, it would be in the way.
+            // The line starts with the time, so the event need not repeat it.
             String text = event.toString().replaceFirst("nanos=\\d+,? ?", "");
             lines.add(String.format(Locale.ROOT, "%9.3f %s", seconds, text));
         }

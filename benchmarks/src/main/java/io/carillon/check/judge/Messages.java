@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * All messages of a history by their numbers, which ascend with the time of sending. One thread.
  */
 final class Messages {
-    /** None where a number was not seen. */
+    /** Null where a number was not seen. */
     private final List<@Nullable Message> all = new ArrayList<>();
 
     private final List<Message> known = new ArrayList<>();
@@ -29,7 +29,7 @@ final class Messages {
         final boolean retain;
         final long sentNanos;
 
-        /** Those of one stream reach each subscriber in order. */
+        /** Messages of one stream reach each subscriber in order. */
         final String stream;
 
         long acknowledgedNanos = Long.MAX_VALUE;
@@ -81,7 +81,7 @@ final class Messages {
             there.sends++;
             return;
         }
-        // What is not of a durable session is in order only on its connection.
+        // Without a durable session, order holds only within one connection.
         boolean ofSession =
                 sent.qos() > 0 && durable.getOrDefault(sent.connection(), Boolean.FALSE);
         String part =
@@ -104,7 +104,7 @@ final class Messages {
         return Collections.unmodifiableList(known);
     }
 
-    /** Those that were sent later than that. */
+    /** The messages sent after that time. */
     List<Message> sentAfter(long nanos) {
         int from = 0;
         int to = known.size();

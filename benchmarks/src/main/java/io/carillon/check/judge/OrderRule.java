@@ -19,7 +19,9 @@ final class OrderRule implements Rule {
     private final Set<String> sharing = new HashSet<>();
     private final Map<String, Received> taken = new HashMap<>();
 
-    /** Since when clients surely have what they subscribed to last; never while it is under way. */
+    /**
+     * Since when each client's latest subscription is certainly active; never while it is pending.
+     */
     private final Map<String, Long> subscribed = new HashMap<>();
 
     private long checked;
@@ -52,7 +54,7 @@ final class OrderRule implements Rule {
             }
             case Event.SubscribeSent sent -> {
                 if (Filters.isShared(sent.filter())) {
-                    // What one member could not take comes to another one later.
+                    // A message that one member could not take reaches another one later.
                     sharing.add(sent.client());
                 }
                 subscribed.put(sent.client(), Long.MAX_VALUE);
@@ -72,8 +74,8 @@ final class OrderRule implements Rule {
     }
 
     /**
-     * True if its publisher sent it again, and the first time was before the client had subscribed,
-     * which has only the repetition: it may be behind what was sent in between.
+     * True if the publisher resent it, and its first transmission was before the client subscribed.
+     * The client then gets only the resend, which may follow later messages.
      */
     private boolean isOfBefore(Event.Delivered delivered, Message message) {
         return message.qos == 1
@@ -105,7 +107,7 @@ final class OrderRule implements Rule {
 
     @Override
     public void end() {
-        // All was said as it came.
+        // Violations were reported as they occurred.
     }
 
     @Override

@@ -20,13 +20,13 @@ public final class RecoveryTracker {
     /** The clients that have published, except those that are offline by choice. */
     private final Set<String> publishers = new HashSet<>();
 
-    /** They publish so seldom that it is seconds until one has something acknowledged. */
+    /** They publish so rarely that an acknowledgement takes seconds to appear. */
     private final Set<String> clientsWithWill = new HashSet<>();
 
-    /** When messages without an acknowledgement were sent first. */
+    /** When each unacknowledged message was first sent. */
     private final Map<Integer, Long> sentNanos = new HashMap<>();
 
-    /** Those that not everybody has recovered from; several if they came together. */
+    /** The faults from which some client has not recovered; several if they overlapped. */
     private final List<Felt> felt = new ArrayList<>();
 
     private long nowNanos;
@@ -47,7 +47,7 @@ public final class RecoveryTracker {
         }
     }
 
-    /** Hears of each fault once. */
+    /** Reports each fault's recovery once. */
     public RecoveryTracker(Consumer<Recovery> told) {
         this.told = told;
     }
@@ -107,12 +107,12 @@ public final class RecoveryTracker {
         }
     }
 
-    /** No more is to come. */
+    /** There are no more events. */
     public void end() {
         missed(true);
     }
 
-    /** A client does not wait for the end of faults that began before that. */
+    /** The client no longer counts for faults that began before that time. */
     private void stopWaitingFor(Event.OfClient event, long beforeNanos) {
         felt.removeIf(
                 each -> {
@@ -127,7 +127,10 @@ public final class RecoveryTracker {
                 });
     }
 
-    /** Something else begins before all have recovered from those that are over, or from any. */
+    /**
+     * Reports as unrecovered the faults that have ended, or all of them, because another event
+     * begins.
+     */
     private void missed(boolean any) {
         felt.removeIf(
                 each -> {

@@ -85,7 +85,7 @@ final class RetainedRule implements Rule {
         }
     }
 
-    /** True if the other can't have been written first. */
+    /** True if the other message cannot have been written first. */
     private static boolean isBefore(Message one, Message other) {
         boolean inTime = one.acknowledgedNanos < other.sentNanos;
         boolean onConnection =

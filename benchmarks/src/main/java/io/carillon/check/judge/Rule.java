@@ -5,15 +5,15 @@ import java.util.List;
 
 /** Checks one promise against a history: observes all events in order, then decides. One thread. */
 interface Rule {
-    /** What is promised, in a line. */
+    /** The promise, in one line. */
     String promise();
 
     void observe(Event event);
 
-    /** All has been seen. What was broken goes to the findings that it was made with. */
+    /** Called after the last event. Reports any remaining violations to its findings. */
     void end();
 
-    /** How many times it could have been broken. */
+    /** The number of checks performed. */
     long checked();
 
     /** The reasons why the run does not decide this promise; empty if it does. */

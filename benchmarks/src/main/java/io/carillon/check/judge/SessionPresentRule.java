@@ -17,7 +17,7 @@ final class SessionPresentRule implements Rule {
     /** The known state of a client's session. */
     private enum SessionState {
         NONE,
-        /** A CONNECT without an answer may have made one. */
+        /** An unanswered CONNECT may have created one. */
         PERHAPS,
         THERE
     }
@@ -79,7 +79,7 @@ final class SessionPresentRule implements Rule {
 
     @Override
     public void end() {
-        // All was said as it came.
+        // Violations were reported as they occurred.
     }
 
     @Override

@@ -18,12 +18,12 @@ final class SharedDeliveryRule implements Rule {
     private final Map<String, Group> groups = new HashMap<>();
     private final Map<String, Group> groupOf = new HashMap<>();
 
-    /** Of connections that members had. */
+    /** When the members' connections ended. */
     private final Map<Integer, Long> endedNanos = new HashMap<>();
 
     private long checked;
 
-    /** The members that have asked, those that were granted, and what came. */
+    /** A group's members that subscribed, those that were granted, and the messages received. */
     private static final class Group {
         final String filter;
         final Set<String> members = new HashSet<>();
@@ -32,7 +32,7 @@ final class SharedDeliveryRule implements Rule {
         final Map<Integer, Event.Delivered> first = new HashMap<>();
         final Map<Integer, Event.Delivered> second = new HashMap<>();
 
-        /** When the last member was granted it. */
+        /** When the last member's subscription was granted. */
         long sinceNanos;
 
         Group(String filter) {
@@ -40,7 +40,6 @@ final class SharedDeliveryRule implements Rule {
         }
     }
 
-    /** Has seen nothing. */
     SharedDeliveryRule(
             Messages messages, Filters filters, FaultIntervals faultIntervals, Findings findings) {
         this.messages = messages;
@@ -82,7 +81,7 @@ final class SharedDeliveryRule implements Rule {
                     group.got.set(delivered.message());
                     Event.Delivered before =
                             group.first.putIfAbsent(delivered.message(), delivered);
-                    // The same one again is a repetition, and looked at as such elsewhere.
+                    // A repeat to the same member is checked by another rule.
                     if (before != null && !before.client().equals(delivered.client())) {
                         group.second.putIfAbsent(delivered.message(), delivered);
                     }
@@ -119,7 +118,7 @@ final class SharedDeliveryRule implements Rule {
         }
     }
 
-    /** QoS 2 never comes twice; another QoS not without a reason. */
+    /** QoS 2 never arrives twice, and other levels only with a reason. */
     private void checkDuplicate(
             Group group, Message message, Event.Delivered first, Event.Delivered second) {
         boolean once = message.qos == 2 && first.qos() == 2 && second.qos() == 2;

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Where there is a sink, its target gets each acknowledged message, and gets those of one
- * publisher, topic and QoS in their order the first time.
+ * Checks that a sink's target gets each acknowledged message, and that the first copies from one
+ * publisher, topic and QoS are in order.
  */
 final class SinkRule implements Rule {
     private final Messages messages;

@@ -37,7 +37,7 @@ public final class Timeline {
             return acknowledgedNanosMax;
         }
 
-        /** From sending to a subscriber, which may have been away meanwhile. */
+        /** From sending to delivery, including any time that the subscriber was offline. */
         public long deliveredNanosMax() {
             return deliveredNanosMax;
         }
@@ -99,12 +99,12 @@ public final class Timeline {
         return all;
     }
 
-    /** How long somebody waited for an acknowledgement that came while the fault lasted. */
+    /** The longest wait for an acknowledgement that arrived during the fault. */
     public long slowestNanos(Span fault) {
         return during(fault).stream().mapToLong(Second::acknowledgedNanosMax).max().orElse(0);
     }
 
-    /** For how many seconds in a row nobody was acknowledged anything. */
+    /** The longest run of seconds without any acknowledgement. */
     public int silentSeconds(Span fault) {
         int longest = 0;
         int now = 0;

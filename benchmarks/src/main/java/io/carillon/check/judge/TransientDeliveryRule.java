@@ -14,7 +14,7 @@ import java.util.Set;
  * that nothing sent after an UNSUBACK is delivered.
  */
 final class TransientDeliveryRule implements Rule {
-    /** A fault may be felt a bit before it is said to have begun, and after its end. */
+    /** A fault may have effects shortly before its recorded start, and after its end. */
     private static final long MARGIN_NANOS = 2_000_000_000L;
 
     private final Messages messages;

@@ -32,7 +32,7 @@ public record Violation(
             case Event.OfSmallQueue message -> messages.contains(Offers.key(message.message()));
             case Event.DeadLettersReplayed _ -> false;
             case Event.OfMessage message -> messages.contains(message.message());
-            // When a subscription began matters however long ago that was.
+            // A subscription's start is relevant however long ago it was.
             case Event.Subscribed subscribed ->
                     clients.contains(subscribed.client()) && event.nanos() <= toNanos;
             case Event.SubscribeSent _ -> false;

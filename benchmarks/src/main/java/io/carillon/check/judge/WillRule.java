@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * DISCONNECT, and otherwise never. Each will counts as one check, however many subscribers it has.
  */
 final class WillRule implements Rule {
-    /** A goodbye may be lost with the node that heard it, this long after. */
+    /** A DISCONNECT may be lost if its node fails within this time. */
     private static final long HEARD_NANOS = 2_000_000_000L;
 
     private final Messages messages;
@@ -26,12 +26,12 @@ final class WillRule implements Rule {
     private final Findings findings;
     private final Map<Integer, WillConnection> connections = new TreeMap<>();
 
-    /** When durable sessions that get all wills were granted that. */
+    /** When each durable session's subscription to all wills was granted. */
     private final Map<String, Long> willSubscribers = new TreeMap<>();
 
     private final Set<Integer> durable = new HashSet<>();
 
-    /** Nobody waits for wills that are owed since then. */
+    /** Wills that became due after this time are not awaited. */
     private long settledNanos = Long.MAX_VALUE;
 
     private long checked;

@@ -28,12 +28,12 @@ public final class BrokerConnection extends ByteToMessageDecoder {
 
     /** Receives the events of a connection. */
     public interface Listener {
-        /** TCP connects; nothing has been said. */
+        /** TCP is connected, and nothing has been sent. */
         void opened(BrokerConnection connection);
 
         void received(BrokerConnection connection, Packet packet);
 
-        /** It is no more; also if TCP did not connect. Once. */
+        /** The connection has ended, or TCP failed to connect. Called once. */
         void closed(BrokerConnection connection);
     }
 
@@ -53,7 +53,7 @@ public final class BrokerConnection extends ByteToMessageDecoder {
         return node;
     }
 
-    /** When bytes came last, or when it was opened. */
+    /** When bytes last arrived, or when it was opened. */
     public long heardNanos() {
         return heardNanos;
     }
@@ -113,7 +113,7 @@ public final class BrokerConnection extends ByteToMessageDecoder {
         return of != null && of.isActive();
     }
 
-    /** Ends it at once; the owner hears of that. */
+    /** Closes it immediately, and notifies the owner. */
     public void close() {
         Channel of = channel;
         if (of != null) {

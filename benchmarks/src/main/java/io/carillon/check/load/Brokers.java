@@ -14,12 +14,12 @@ public final class Brokers {
     private final Map<Integer, InetSocketAddress> addresses = new ConcurrentHashMap<>();
     private final List<Integer> present = new CopyOnWriteArrayList<>();
 
-    /** Those, numbered from 0. */
+    /** Numbers the brokers from 0. */
     public Brokers(List<InetSocketAddress> first) {
         first.forEach(address -> add(present.size(), address));
     }
 
-    /** From now on clients go there, too. */
+    /** Adds a broker for new connections. */
     public void add(int number, InetSocketAddress address) {
         addresses.put(number, address);
         present.add(number);
@@ -30,7 +30,7 @@ public final class Brokers {
         present.removeIf(each -> each == number);
     }
 
-    /** Any of those that are present; the first ones never leave. */
+    /** A random present broker. The first ones never leave. */
     public int pickRandom(RandomGenerator random) {
         Object[] now = present.toArray();
         return (int) now[random.nextInt(now.length)];
@@ -46,7 +46,7 @@ public final class Brokers {
         return List.copyOf(present);
     }
 
-    /** Of one that is or was present. */
+    /** The address of a current or former broker. */
     public InetSocketAddress address(int number) {
         InetSocketAddress address = addresses.get(number);
         if (address == null) {

@@ -40,7 +40,7 @@ final class Client implements BrokerConnection.Listener {
     private final Exchange exchange;
     private final Subscriptions subscriptions;
 
-    /** How a connection will have ended that this client is about to end. */
+    /** The reasons for the connections that this client is about to close. */
     private final Map<BrokerConnection, CloseReason> endings = new HashMap<>();
 
     private @Nullable BrokerConnection opening;
@@ -63,7 +63,7 @@ final class Client implements BrokerConnection.Listener {
         return current != null && opening == null && subscriptions.granted();
     }
 
-    /** True if it waits for no answer to a message. */
+    /** True if it awaits no acknowledgement. */
     boolean isDone() {
         return exchange.isDone();
     }
@@ -72,7 +72,7 @@ final class Client implements BrokerConnection.Listener {
         return exchange;
     }
 
-    /** Connects if it is not, and goes on doing so. */
+    /** Connects if it is offline, and keeps reconnecting. */
     void stayConnected() {
         away = false;
         if (current == null && opening == null) {
@@ -93,14 +93,14 @@ final class Client implements BrokerConnection.Listener {
                 });
     }
 
-    /** Connects once more, while it is connected. */
+    /** Opens a second connection while it is connected. */
     void move() {
         if (current != null && opening == null) {
             connect();
         }
     }
 
-    /** Sends DISCONNECT, and reconnects later unless it is for good. */
+    /** Sends DISCONNECT, and reconnects later unless {@code forGood}. */
     void disconnect(boolean forGood) {
         BrokerConnection connection = leave(forGood);
         if (connection != null) {
@@ -147,7 +147,7 @@ final class Client implements BrokerConnection.Listener {
         }
     }
 
-    /** Takes back one of its subscriptions, or makes it again. */
+    /** Unsubscribes from one of its filters, or subscribes again. */
     void toggleSubscription() {
         BrokerConnection connection = current;
         if (connection != null && opening == null) {
@@ -162,7 +162,7 @@ final class Client implements BrokerConnection.Listener {
         }
     }
 
-    /** Asks whether the broker is there; if it has said nothing for long, goes elsewhere. */
+    /** Pings the broker, and moves to another one if it has been silent too long. */
     void ping(long silentNanosMax) {
         BrokerConnection connection = current;
         if (connection != null) {
@@ -187,7 +187,7 @@ final class Client implements BrokerConnection.Listener {
             connection.close();
             return;
         }
-        // A session that is not to outlive the connection isn't to come from an earlier one either.
+        // A transient client must not resume an earlier session either.
         boolean clean = !plan.durable();
         context.record(
                 new Event.Asked(

@@ -45,10 +45,10 @@ public record ClientPlan(
             double changes,
             double stalls,
             boolean sleeps) {
-        /** Stays where it is as long as it can. */
+        /** Stays connected as long as it can. */
         public static final Behaviour CALM = new Behaviour(0, 0, 0, 0, 0, false);
 
-        /** Comes once to subscribe, and for what has come since when all is over. */
+        /** Connects once to subscribe, and again at the end for its backlog. */
         public static final Behaviour ASLEEP = new Behaviour(0, 0, 0, 0, 0, true);
     }
 

@@ -16,7 +16,7 @@ public final class ClientPlans {
     private static final int GROUPS = 3;
     private static final int TOPICS = 4;
 
-    /** The group of topics that clients with a will write to; it has no subscriber. */
+    /** The topic group that clients with a will publish to. It has no subscriber. */
     private static final int UNHEARD = GROUPS;
 
     /**
@@ -42,10 +42,10 @@ public final class ClientPlans {
     }
 
     /**
-     * Draws it up.
+     * Creates the plans.
      *
-     * @param perSecond messages of all together
-     * @param shares whether the brokers know shared subscriptions
+     * @param perSecond the total message rate
+     * @param shares whether the brokers support shared subscriptions
      */
     public static List<ClientPlan> of(String run, double perSecond, boolean shares) {
         ClientPlans clientPlans = new ClientPlans(run, shares);
@@ -121,7 +121,7 @@ public final class ClientPlans {
             addPublisher("publisher-" + i, i, durable, topics, false, each, behaviour);
         }
         for (int i = 0; i < writers; i++) {
-            // Each topic has two of the writers, which know nothing of each other.
+            // Each topic has two independent writers.
             int half = i % 2;
             List<String> topics =
                     IntStream.range(0, RETAINED_TOPICS)

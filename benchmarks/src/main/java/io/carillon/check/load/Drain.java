@@ -30,7 +30,7 @@ public final class Drain implements BrokerConnection.Listener {
     private static final int PATIENCE_SECONDS = 120;
     private static final int RETRY_MILLIS = 200;
 
-    /** So many do it at the same time, each a part. */
+    /** The number of parallel workers. */
     private static final int HANDS = 12;
 
     private final LoadContext context;
@@ -49,7 +49,7 @@ public final class Drain implements BrokerConnection.Listener {
         }
     }
 
-    /** Takes it all; no client is connected any more. False if that takes too long. */
+    /** Removes everything, after all clients have disconnected. False on a timeout. */
     public static boolean endAllSessions(LoadContext context, List<ClientPlan> plans)
             throws InterruptedException {
         CompletableFuture<?>[] hands = new CompletableFuture<?>[HANDS];
@@ -110,7 +110,7 @@ public final class Drain implements BrokerConnection.Listener {
         }
     }
 
-    /** One retained message at a time, then goodbye. */
+    /** Deletes one retained message at a time, then disconnects. */
     private void sendNext(BrokerConnection connection) {
         if (retained.isEmpty()) {
             ids.remove();

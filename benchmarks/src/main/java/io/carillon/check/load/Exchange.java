@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * Sends and receives the messages of one client as MQTT requires. Runs on the load's event loop.
  */
 final class Exchange {
-    /** How many messages a broker may have on the way to a client that tells it (MQTT 5). */
+    /** The Receive Maximum that an MQTT 5 client announces. */
     static final int RECEIVE_MAX = 50;
 
-    /** How many a client has on the way itself. */
+    /** The client's own in-flight limit. */
     private static final int WINDOW = 20;
 
     private final ClientPlan plan;
@@ -40,7 +40,7 @@ final class Exchange {
         return inflight.size() == 0;
     }
 
-    /** The client is let in; with its session, what is open is sent again before anything else. */
+    /** The client is accepted. In a resumed session, open exchanges are resent first. */
     void begin(BrokerConnection connection, boolean resumed, int receiveMaximum) {
         window = Math.min(WINDOW, receiveMaximum);
         if (!resumed) {
@@ -54,7 +54,7 @@ final class Exchange {
         }
     }
 
-    /** Sends the next message, unless too many are on their way. */
+    /** Sends the next message, unless the window is full. */
     void publish(BrokerConnection connection, RandomGenerator random) {
         if (inflight.size() < window) {
             String topic = plan.topics().get(turn++ % plan.topics().size());
@@ -80,7 +80,7 @@ final class Exchange {
         connection.send(packet);
     }
 
-    /** Says something over a connection after which another one has been accepted. */
+    /** Publishes on a connection that a later one has replaced. */
     void probe(BrokerConnection former) {
         int number = context.nextMessage();
         Topic topic = Topic.of(Topics.probe(context.run(), plan.id()));
@@ -115,7 +115,7 @@ final class Exchange {
                         again));
     }
 
-    /** A packet on the connection of now. */
+    /** Handles a packet on the current connection. */
     void received(BrokerConnection connection, Packet packet) {
         switch (packet) {
             case Publish publish -> publish(connection, publish);
@@ -127,7 +127,7 @@ final class Exchange {
                 connection.send(new Pubcomp(rel.packetId()));
             }
             default -> {
-                // PINGRESP, and DISCONNECT, which the end of the connection follows.
+                // PINGRESP, and DISCONNECT, after which the connection closes.
             }
         }
     }
@@ -206,7 +206,7 @@ final class Exchange {
                         publish.dup());
     }
 
-    /** A packet on a connection after which another one has been accepted. */
+    /** Handles a packet on a connection that a later one has replaced. */
     void strayed(BrokerConnection connection, Packet packet) {
         Probe open = probe;
         if (packet instanceof Publish publish) {

@@ -37,7 +37,7 @@ final class InflightMessages {
         }
     }
 
-    /** A packet identifier that is free. */
+    /** A free packet identifier. */
     int nextId() {
         do {
             lastId = lastId % MESSAGE_ID_MAX + 1;
@@ -53,7 +53,7 @@ final class InflightMessages {
         return sending.get(packetId);
     }
 
-    /** PUBREC has come for the first time. */
+    /** The first PUBREC has arrived. */
     void received(Outgoing outgoing) {
         sending.replace(
                 outgoing.packet().packetId(),
@@ -64,7 +64,7 @@ final class InflightMessages {
         sending.remove(packetId);
     }
 
-    /** What is to be sent again on a new connection, in the order of before. */
+    /** What must be resent on a new connection, in the original order. */
     List<Outgoing> open() {
         return new ArrayList<>(sending.values());
     }
@@ -73,7 +73,7 @@ final class InflightMessages {
         return sending.size();
     }
 
-    /** True if the application is to have a QoS 2 message of that identifier. */
+    /** True if a QoS 2 message with that identifier is new to the application. */
     boolean acceptQos2(int packetId) {
         return taken.add(packetId);
     }
@@ -82,7 +82,7 @@ final class InflightMessages {
         taken.remove(packetId);
     }
 
-    /** The session is another one. */
+    /** Discards the state for a new session. */
     void clear() {
         sending.clear();
         taken.clear();

@@ -24,7 +24,7 @@ public final class Load {
     private final LoadContext context;
     private final List<Client> clients = new ArrayList<>();
 
-    /** Clients that are nowhere yet; what they do by chance is drawn from the seed. */
+    /** Creates unconnected clients, whose random actions follow from the seed. */
     public Load(LoadContext context, List<ClientPlan> plans, long seed) {
         this.context = context;
         SplittableRandom random = new SplittableRandom(seed);

@@ -98,7 +98,7 @@ public final class LoadContext implements AutoCloseable {
         }
     }
 
-    /** When a message that is sent now expires. */
+    /** The expiry time of a message sent now. */
     long expiresAtMillis() {
         return expiryMillis == 0 ? Message.NEVER : System.currentTimeMillis() + expiryMillis;
     }
@@ -129,7 +129,7 @@ public final class LoadContext implements AutoCloseable {
         return delivered.get();
     }
 
-    /** True while clients are to publish. */
+    /** True while clients should publish. */
     boolean publishing() {
         return publishing;
     }
@@ -148,7 +148,7 @@ public final class LoadContext implements AutoCloseable {
         loop.schedule(task, millis, TimeUnit.MILLISECONDS);
     }
 
-    /** Begins to connect; the owner hears how it goes. */
+    /** Starts connecting, and notifies the owner of the outcome. */
     public BrokerConnection open(BrokerConnection.Listener owner, int node, MqttVersion version) {
         BrokerConnection connection = new BrokerConnection(owner, ++lastConnection, node, version);
         new Bootstrap()

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The content of a message: a text with the run's name and a number.
  *
- * @param will whether the number is that of a connection whose will it is, and not a message's
+ * @param will whether the number identifies a will's connection instead of a message
  */
 public record Payload(boolean will, int number) {
 
@@ -15,7 +15,7 @@ public record Payload(boolean will, int number) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** What the bytes mean, or null if they are not of that run. */
+    /** Parses a payload; null if it is not from that run. */
     public static @Nullable Payload of(byte[] bytes, String run) {
         String[] words = new String(bytes, StandardCharsets.UTF_8).split(" ", -1);
         boolean ours = words.length == 3 && words[0].equals(run) && words[2].matches("\\d{1,9}");

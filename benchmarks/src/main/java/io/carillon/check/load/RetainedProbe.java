@@ -23,7 +23,7 @@ import java.util.concurrent.TimeoutException;
 
 /** Asks one node for all retained messages, and records them. */
 public final class RetainedProbe implements BrokerConnection.Listener {
-    /** All topics have told theirs, and so long nothing more has come: then that was all. */
+    /** The read is complete once all topics have arrived and nothing more comes for this long. */
     private static final int QUIET_MILLIS = 1_000;
 
     private static final int LOOK_EVERY_MILLIS = 500;
@@ -48,11 +48,11 @@ public final class RetainedProbe implements BrokerConnection.Listener {
     }
 
     /**
-     * Asks all nodes.
+     * Queries all nodes.
      *
-     * @param missingMillisMax how long nothing may come while some are missing: a machine may be so
-     *     busy that they come late
-     * @return false if one did not answer
+     * @param missingMillisMax how long to wait while some messages are missing, since a busy
+     *     machine delays them
+     * @return false if a node did not respond
      */
     public static boolean queryAllNodes(
             LoadContext context, List<ClientPlan> plans, long missingMillisMax)

@@ -29,7 +29,7 @@ public final class SinkService implements AutoCloseable {
         server.start();
     }
 
-    /** What gives nodes the sink. */
+    /** The settings that configure the sink on the nodes. */
     public List<String> settings() {
         InetSocketAddress at = server.getAddress();
         return Stream.of(
@@ -50,7 +50,9 @@ public final class SinkService implements AutoCloseable {
         load.record(new Event.SinkOpened(load.nanos()));
     }
 
-    /** Waits until nothing has come for some seconds, or that long; then records no more. */
+    /**
+     * Waits until nothing arrives for a few seconds, or until the timeout. Then stops recording.
+     */
     public void settle(long millisMax) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisMax);
         lastNanos = System.nanoTime();

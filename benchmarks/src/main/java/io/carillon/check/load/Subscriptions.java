@@ -25,7 +25,7 @@ final class Subscriptions {
     private final LoadContext context;
     private final Set<WantedSubscription> granted = new HashSet<>();
 
-    /** What the client does not want at the moment. */
+    /** The subscriptions that the client has currently given up. */
     private final Set<WantedSubscription> unwanted = new HashSet<>();
 
     private final Map<Integer, WantedSubscription> asked = new HashMap<>();
@@ -36,13 +36,13 @@ final class Subscriptions {
         this.context = context;
     }
 
-    /** True if all that the client wants has been granted, and nothing is on its way. */
+    /** True if all wanted subscriptions are granted, and no request is pending. */
     boolean granted() {
         return asked.isEmpty()
                 && granted.size() + unwanted.size() == plan.wantedSubscriptions().size();
     }
 
-    /** The client is let in: what the session does not have is asked for. */
+    /** The client is accepted, and subscribes to what its session lacks. */
     void begin(BrokerConnection connection, boolean resumed) {
         asked.clear();
         if (!resumed) {
@@ -50,7 +50,7 @@ final class Subscriptions {
         }
         for (WantedSubscription wanted : plan.wantedSubscriptions()) {
             if (unwanted.contains(wanted)) {
-                // Its UNSUBACK may not have come.
+                // Its UNSUBACK may have been lost.
                 if (granted.contains(wanted)) {
                     unsubscribe(connection, wanted);
                 }
@@ -60,7 +60,7 @@ final class Subscriptions {
         }
     }
 
-    /** Takes one back, or makes one anew. */
+    /** Unsubscribes from one filter, or subscribes again. */
     void change(BrokerConnection connection, RandomGenerator random) {
         if (!asked.isEmpty() || plan.wantedSubscriptions().isEmpty()) {
             return;
@@ -75,7 +75,7 @@ final class Subscriptions {
         }
     }
 
-    /** Makes all that it has taken back. */
+    /** Subscribes again to everything that it gave up. */
     void subscribeMissing(BrokerConnection connection) {
         for (WantedSubscription wanted : Set.copyOf(unwanted)) {
             unwanted.remove(wanted);
@@ -95,7 +95,7 @@ final class Subscriptions {
         context.record(
                 new Event.SubscribeSent(
                         context.nanos(), plan.id(), connection.number(), wanted.filter(), qos));
-        // Retained messages are looked at by others; 3.1.1 gets them, and marks them.
+        // Other checks cover retained messages. MQTT 3.1.1 gets them anyway, with the retain flag.
         SubscriptionOptions options =
                 new SubscriptionOptions(wanted.qos(), false, false, RetainHandling.NEVER);
         connection.send(Subscribe.of(registerRequest(wanted), wanted.filter(), options));
@@ -116,7 +116,7 @@ final class Subscriptions {
             return;
         }
         if (suback.reasons().getFirst().isError()) {
-            connection.close(); // and it asks again
+            connection.close(); // it subscribes again later
             return;
         }
         granted.add(wanted);

@@ -4,12 +4,12 @@ package io.carillon.check.load;
 public final class Topics {
     private Topics() {}
 
-    /** Of ordinary messages: groups of topics that one filter matches. */
+    /** A topic for ordinary messages. One filter matches each group of topics. */
     static String plain(String run, int group, int number) {
         return run + "/plain/" + group + "/" + number;
     }
 
-    /** All of a group. */
+    /** The filter for a group. */
     static String plainAll(String run, int group) {
         return run + "/plain/" + group + "/+";
     }
@@ -22,7 +22,7 @@ public final class Topics {
         return run + "/retained/#";
     }
 
-    /** What is said over connections that should be closed. */
+    /** The topic for messages on connections that should be closed. */
     static String probe(String run, String client) {
         return run + "/probe/" + client;
     }
@@ -40,7 +40,7 @@ public final class Topics {
         return run + "-status/" + client;
     }
 
-    /** A filter as the members of a group share it. */
+    /** The shared subscription to a filter. */
     static String shared(String group, String filter) {
         return "$share/" + group + "/" + filter;
     }

@@ -51,7 +51,7 @@ public final class CommandTarget implements FaultTarget, AutoCloseable {
                 new BlockingClient(new Socket(), mqtt, CONNECT.version(), TIMEOUT)) {
             return !client.connect(CONNECT).reason().isError();
         } catch (IOException e) {
-            // It is not ready: asked again until it is, or until that took too long.
+            // Not ready yet; the caller retries until its timeout.
             return false;
         }
     }

@@ -3,13 +3,13 @@ package io.carillon.check.nemesis;
 /** A way in which a disk misbehaves. */
 public enum DiskFault {
     HANGS("hangs"),
-    /** It hangs most of the time, in short pieces. */
+    /** It hangs most of the time, in short intervals. */
     SLOW("is slow"),
-    /** The node is ended and started again once there is room, as its operator would. */
+    /** The node is restarted once there is space, as an operator would do. */
     FULL("is full"),
 
     DELAYED("delays each sync by a second"),
-    /** Writes and syncs fail; the node is ended and started again on the disk as it was. */
+    /** Writes and syncs fail. The node is then restarted on the repaired disk. */
     FAILS("fails");
 
     private final String meaning;

@@ -24,9 +24,9 @@ public final class ExternalFaults {
     private final Set<Integer> open = new HashSet<>();
 
     /**
-     * Has heard nothing yet.
+     * Creates the reader.
      *
-     * @param nanos since the run began
+     * @param nanos the time since the run began
      */
     public ExternalFaults(LongSupplier nanos, Consumer<Event> history) {
         this.nanos = nanos;

@@ -51,7 +51,7 @@ public sealed interface Fault {
         }
     }
 
-    /** SIGTERM and start, of each of them in turn once the one before is ready. */
+    /** A rolling restart: SIGTERM and start, each once the previous node is ready. */
     record Restart(List<Integer> nodes) implements Fault {
         @Override
         public String toString() {
@@ -60,9 +60,9 @@ public sealed interface Fault {
     }
 
     /**
-     * SIGKILL of the one while the other is stopped.
+     * SIGKILL of one node while another is paused.
      *
-     * @param aloneMillis how long the other is stopped before that, so that it is waited for
+     * @param aloneMillis how long the other is paused first, so that the cluster waits for it
      */
     record KillWhilePaused(int killed, int paused, long aloneMillis, long millis) implements Fault {
         @Override
@@ -98,9 +98,9 @@ public sealed interface Fault {
     }
 
     /**
-     * A disk hangs, so that much waits to be synced; then its node is ended, and starts again.
+     * A disk hangs so that unsynced writes accumulate; then its node is killed and restarted.
      *
-     * @param power whether what was not synced is lost, as if the power had failed
+     * @param power whether unsynced writes are lost, as in a power failure
      */
     record KillWhileHanging(int node, boolean power, long hangsMillis, long millis)
             implements Fault {
@@ -157,7 +157,7 @@ public sealed interface Fault {
         }
     }
 
-    /** One more node joins, and leaves for good that time after it got ready. */
+    /** A node joins, and is decommissioned that long after it becomes ready. */
     record Scale(int node, long millis) implements Fault {
         @Override
         public String toString() {
@@ -165,7 +165,7 @@ public sealed interface Fault {
         }
     }
 
-    /** SIGTERM and start with a setting that the others have not, and again without it. */
+    /** A restart with a setting that differs from the other nodes, and another without it. */
     record Settings(int node, String setting, long millis) implements Fault {
         @Override
         public String toString() {
@@ -174,7 +174,7 @@ public sealed interface Fault {
         }
     }
 
-    /** SIGTERM of a node that is alone, which goes on with its data as one of a cluster. */
+    /** A standalone node is stopped, and restarts with its data as a cluster node. */
     record Grow(int nodes) implements Fault {
         @Override
         public String toString() {
@@ -191,7 +191,7 @@ public sealed interface Fault {
     }
 
     /**
-     * A node's data is copied; after that time it is ended, and started again on the copy.
+     * A node's data is copied. Later the node is killed, and restarted on the copy.
      *
      * @param millis how long it is down
      */
@@ -204,8 +204,8 @@ public sealed interface Fault {
     }
 
     /**
-     * True if one of them would undo, or do again, what the other does, or would take the only
-     * other copy of what that has lost.
+     * True if one fault would undo or repeat the other, or destroy the only remaining copy of what
+     * the other lost.
      */
     default boolean contradicts(Fault other) {
         if (this instanceof Restore
@@ -240,7 +240,7 @@ public sealed interface Fault {
         return this instanceof WrongClock || this instanceof ClocksApart;
     }
 
-    /** Those whose process or disk is its own while it lasts. */
+    /** The nodes whose process or disk it controls while it lasts. */
     private Set<Integer> touched() {
         return switch (this) {
             case Kill kill -> new HashSet<>(kill.nodes());
@@ -258,7 +258,7 @@ public sealed interface Fault {
             case Restore restore -> Set.of(restore.node());
             case Settings settings -> Set.of(settings.node());
             case Grow _ -> Set.of(0);
-            // What several cuts lose adds up, and a clock may be wrong whatever its node does.
+            // Network faults add up, and a clock can be wrong whatever its node does.
             case Cut _, Latency _, WrongClock _, ClocksApart _ -> Set.of();
         };
     }
@@ -270,7 +270,7 @@ public sealed interface Fault {
      */
     record Link(int from, int to, int lostPercent) {}
 
-    /** As the nodes are called: from 1. */
+    /** The nodes' names, which count from 1. */
     static String names(List<Integer> nodes) {
         return nodes.stream().map(node -> "node-" + (node + 1)).collect(Collectors.joining(", "));
     }

@@ -10,13 +10,13 @@ import java.util.concurrent.TimeUnit;
  * not conflict, and each has its own thread.
  */
 public final class FaultInjector {
-    /** A slow disk: so long it does not answer, then so long it does. */
+    /** A slow disk alternates between hanging and working for these times. */
     private static final int HANGS_MILLIS = 400;
 
     private static final int WORKS_MILLIS = 100;
     private static final int SYNC_DELAY_MILLIS = 1_000;
 
-    /** How long a process that stood still may take to notice. */
+    /** How long a paused process may take to notice the pause. */
     private static final int NOTICES_MILLIS = 1_000;
 
     /** A slow node alternates between these two. */
@@ -26,7 +26,7 @@ public final class FaultInjector {
 
     private final FaultTarget target;
 
-    /** Of all cuts that there are: what they lose adds up. */
+    /** The links of all current cuts, whose losses add up. */
     private final List<Link> lossy = new ArrayList<>();
 
     public FaultInjector(FaultTarget target) {
@@ -180,7 +180,7 @@ public final class FaultInjector {
         sleep(millis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos));
     }
 
-    /** Until it has noticed, it says that it is ready, as it was before. */
+    /** Until it notices the pause, it still reports that it is ready. */
     private void resume(int node) throws InterruptedException {
         target.resume(node);
         sleep(NOTICES_MILLIS);

@@ -75,19 +75,19 @@ public enum FaultKind {
         NOTHING,
         /** Network namespaces. */
         NETWORK,
-        /** Disks of their own. */
+        /** A separate disk for each node. */
         DISKS,
-        /** Clocks of their own. */
+        /** A separate clock for each node. */
         CLOCKS,
-        /** Another program to go on with: no fault that is drawn, but one that is asked for. */
+        /** Another program to upgrade to. This fault must be requested explicitly. */
         PROGRAM;
 
-        /** Those that the machine can give without being told more. */
+        /** Those that the machine can provide without further options. */
         public static Set<Requirement> ofMachine() {
             return EnumSet.complementOf(EnumSet.of(PROGRAM));
         }
 
-        /** What the command line asks for it by. */
+        /** The command-line option that enables it. */
         public String option() {
             return this == PROGRAM ? "--upgrade-to" : "--" + name().toLowerCase(Locale.ROOT);
         }
@@ -103,7 +103,7 @@ public enum FaultKind {
         this.meaning = meaning;
     }
 
-    /** As the command line has it. */
+    /** Its name on the command line. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
@@ -116,7 +116,7 @@ public enum FaultKind {
         return requirement;
     }
 
-    /** True if that many nodes can suffer it. */
+    /** True if it is possible with that many nodes. */
     public boolean fits(int nodes) {
         // Of four nodes, one zone holds two, and takes the quorum with it.
         return nodes >= nodesMin && (this != ZONE || nodes != 4) && (this != GROW || nodes == 1);

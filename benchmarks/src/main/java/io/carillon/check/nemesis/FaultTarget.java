@@ -15,12 +15,12 @@ public interface FaultTarget {
 
     void resume(int node) throws InterruptedException;
 
-    /** Ends it as its operator would, and waits for that. */
+    /** Stops it gracefully, and waits for the exit. */
     void terminate(int node) throws InterruptedException;
 
     void launch(int node) throws InterruptedException;
 
-    /** Waits until it says that it is ready. */
+    /** Waits until it reports that it is ready. */
     void awaitReady(int node) throws InterruptedException;
 
     /** Loses packets on those links and on no others. */
@@ -31,10 +31,10 @@ public interface FaultTarget {
         throw new HarnessException("the links of these brokers cannot be delayed");
     }
 
-    /** Whether its disk answers. */
+    /** Makes its disk hang, or resume. */
     void hangDisk(int node, boolean hangs) throws InterruptedException;
 
-    /** Leaves no room on its disk, until it is mended. */
+    /** Fills its disk, until it is repaired. */
     void fillDisk(int node) throws InterruptedException;
 
     /** Undoes {@link #fillDisk} while the node runs. */
@@ -47,13 +47,13 @@ public interface FaultTarget {
         throw new HarnessException("it is not known where these brokers store");
     }
 
-    /** Lets all writes to its disk fail, until it is mended. */
+    /** Makes all writes to its disk fail, until it is repaired. */
     void failDisk(int node);
 
-    /** Makes the disk of a node that was killed a good one, with what was on it. */
+    /** Repairs the disk of a killed node, and keeps its content. */
     void repairDisk(int node) throws InterruptedException;
 
-    /** Takes from the disk of a node that was killed what was not synced. */
+    /** Discards the unsynced writes of a killed node. */
     void loseUnsynced(int node) throws InterruptedException;
 
     /** Its wall clock is ahead of the right time by so much, or behind if that is negative. */
@@ -61,19 +61,18 @@ public interface FaultTarget {
         throw new HarnessException("these brokers have no clocks of their own");
     }
 
-    /** Copies what a node that stands still has stored, in place of an earlier copy. */
+    /** Copies the data of a paused node, replacing any earlier copy. */
     default void copyData(int node) throws InterruptedException {
         throw new HarnessException("it is not known where these brokers store");
     }
 
-    /** Gives a node that does not run the copy, and nothing of what it has stored since. */
+    /** Replaces the data of a stopped node with the copy. */
     default void restoreData(int node) throws InterruptedException {
         throw new HarnessException("it is not known where these brokers store");
     }
 
     /**
-     * From its next launch on a node has these settings beside its own, which they replace, and
-     * none that it was given so before.
+     * Overrides a node's settings from its next launch on, and replaces earlier overrides.
      *
      * @param settings each {@code key=value}
      */
@@ -81,22 +80,25 @@ public interface FaultTarget {
         throw new HarnessException("these brokers have no settings that are known");
     }
 
-    /** From its next launch on the node, which does not run, is the other program. */
+    /** Makes a stopped node run the other program from its next launch on. */
     default void exchangeProgram(int node) {
         throw new HarnessException("there is no other program for these brokers");
     }
 
-    /** The one node, which does not run, goes on with its data as one of so many; all get ready. */
+    /**
+     * Starts a cluster of that size from the data of the stopped standalone node, and waits until
+     * all are ready.
+     */
     default void grow(int nodes) throws InterruptedException {
         throw new HarnessException("no broker can be added to these");
     }
 
-    /** One more node joins on an empty disk and gets ready; clients go there, too. */
+    /** Adds a node with an empty disk, waits until it is ready, and sends clients there too. */
     default void join(int node) throws InterruptedException {
         throw new HarnessException("no broker can be added to these");
     }
 
-    /** It leaves for good, as its operator would have it leave, and the others count it no more. */
+    /** Decommissions the node, as an operator would. */
     default void leave(int node) throws InterruptedException {
         throw new HarnessException("no broker can leave these");
     }

@@ -27,10 +27,10 @@ public final class Nemesis {
     private int faults;
 
     /**
-     * Has done nothing yet.
+     * Creates a nemesis.
      *
-     * @param target whose methods are called by several threads, each about nodes of its own
-     * @param nanos since the run began; any thread
+     * @param target called by several threads, each for different nodes
+     * @param nanos the time since the run began; any thread
      * @param history any thread
      */
     public Nemesis(
@@ -95,14 +95,14 @@ public final class Nemesis {
         TimeUnit.MILLISECONDS.sleep(SCENARIO_GAP_MILLIS);
     }
 
-    /** How many there were. */
+    /** The number of faults so far. */
     public int faults() {
         return faults;
     }
 
     /** Returns when all of them are over. */
     public void inflict(List<ScheduledFault> scheduledFaults) throws InterruptedException {
-        // Its end waits for all of them, also if one has failed.
+        // Closing waits for all of them, even if one has failed.
         try (ExecutorService hands = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Integer>> all = new ArrayList<>();
             for (ScheduledFault scheduled : scheduledFaults) {

@@ -29,12 +29,12 @@ public final class NodesTarget implements FaultTarget {
     private final Map<Integer, Path> formerPrograms = new ConcurrentHashMap<>();
 
     /**
-     * Those nodes.
+     * Creates the target.
      *
-     * @param lan that they are in; null if their network can't be cut
-     * @param spares where more can run
-     * @param brokers where clients learn of that one
-     * @param otherProgram to go on with; null if there is none
+     * @param lan the nodes' network; null if it cannot be cut
+     * @param spares the hosts for further nodes
+     * @param brokers where new nodes are registered for clients
+     * @param otherProgram the program to upgrade to, or null
      */
     public NodesTarget(
             Nodes nodes,

@@ -25,22 +25,25 @@ public final class Schedule {
     private static final int HOURS_MAX = 6;
     private static final int AFTER_MILLIS_MAX = 2_000;
 
-    /** So often another one is drawn if it contradicts the one that it is to come with. */
+    /** How often a fault is redrawn if it contradicts the concurrent one. */
     private static final int DRAWS_MAX = 20;
 
     private static final int GAP_MILLIS_MIN = 2_000;
     private static final int GAP_MILLIS_MAX = 7_000;
 
-    /** Once in so many gaps all is calm for long enough to judge what is promised only then. */
+    /** One in this many gaps is long enough to check the promises that hold only without faults. */
     private static final int CALM_EVERY = 3;
 
     private static final int CALM_MILLIS_MIN = 8_000;
     private static final int CALM_MILLIS_MAX = 14_000;
 
-    /** Nodes of two releases are left to each other for as long at least between two upgrades. */
+    /** The minimum time that two releases run together between upgrades. */
     private static final int MIXED_MILLIS_MIN = 5_000;
 
-    /** What an operator changes node by node; with any of them a cluster keeps its promises. */
+    /**
+     * Settings that an operator changes node by node. A cluster keeps its promises with any of
+     * them.
+     */
     private static final List<String> SETTINGS =
             List.of(
                     "cluster.replicas=1",
@@ -51,7 +54,7 @@ public final class Schedule {
                     "storage.fsync=200ms",
                     "storage.fsync=os");
 
-    /** As many as one node becomes. */
+    /** The size that a standalone node grows to. */
     public static final int GROWN = 3;
 
     /** A node's zone is its number modulo this. */
@@ -62,7 +65,7 @@ public final class Schedule {
     private final boolean together;
     private final long restMillis;
 
-    /** Those that are to come again. */
+    /** The kinds that can still be drawn. */
     private final List<FaultKind> kinds;
 
     private final List<FaultKind> deck = new ArrayList<>();
@@ -70,9 +73,9 @@ public final class Schedule {
     private boolean begun;
 
     /**
-     * Faults of those kinds; each comes as often as the others.
+     * Draws those kinds equally often.
      *
-     * @param together whether half of the time two come at once
+     * @param together whether two faults overlap half of the time
      */
     public Schedule(long seed, List<FaultKind> kinds, int nodes, boolean together) {
         this(seed, kinds, nodes, together, 0);
@@ -90,9 +93,12 @@ public final class Schedule {
         this.together = together;
     }
 
-    /** How long nothing is to happen before the next one. */
+    /** The pause before the next fault. */
     public long gapMillis() {
-        boolean calm = begun && random.nextInt(CALM_EVERY) == 0; // before the first it is anyway
+        boolean calm =
+                begun
+                        && random.nextInt(CALM_EVERY)
+                                == 0; // the time before the first fault is calm anyway
         begun = true;
         int millis =
                 calm
@@ -102,15 +108,14 @@ public final class Schedule {
         return restMillis + (mixed ? Math.max(millis, MIXED_MILLIS_MIN) : millis);
     }
 
-    /** From now on nothing comes but upgrades, until all nodes have the other program. */
+    /** From now on draws only upgrades, until all nodes run the other program. */
     public void finish() {
         kinds.removeIf(kind -> kind != FaultKind.UPGRADE);
         deck.removeIf(kind -> kind != FaultKind.UPGRADE);
     }
 
     /**
-     * What comes next: one fault, or two, the second a bit later, that don't contradict. Empty if
-     * no more is to come.
+     * The next fault, or two compatible ones with the second slightly later. Empty if none remain.
      */
     public List<ScheduledFault> next() {
         if (kinds.isEmpty()) {
@@ -130,7 +135,7 @@ public final class Schedule {
         return List.of(first);
     }
 
-    /** It comes. A node is upgraded once, and one becomes three once. */
+    /** Records a drawn fault. Each node is upgraded once, and a standalone node grows once. */
     private void markScheduled(ScheduledFault scheduled) {
         deck.removeLast();
         if (scheduled.fault() instanceof Fault.Grow) {
@@ -144,7 +149,7 @@ public final class Schedule {
         }
     }
 
-    /** The one whose turn it is. */
+    /** The next kind in the deck. */
     private FaultKind kind() {
         if (deck.isEmpty()) {
             deck.addAll(kinds);
@@ -251,7 +256,7 @@ public final class Schedule {
         };
     }
 
-    /** Less than the day after which the clients' sessions may rightly be forgotten. */
+    /** Less than the day after which the clients' sessions expire. */
     private long offMillis() {
         return random.nextBoolean()
                 ? TimeUnit.MINUTES.toMillis(random.nextInt(1, MINUTES_MAX))

@@ -1,8 +1,8 @@
 package io.carillon.check.nemesis;
 
 /**
- * A fault that is due.
+ * A scheduled fault.
  *
- * @param afterMillis since the one that it comes together with began; 0 if that is itself
+ * @param afterMillis the delay after the first fault of its group; 0 for that one
  */
 public record ScheduledFault(long afterMillis, FaultKind kind, Fault fault) {}

@@ -19,8 +19,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Measures access rules where a connection has not cached the answer: the file has a rule for
- * everybody, with the client id in it, and so many more for this user; the last one allows.
+ * Measures an ACL check without the connection's cache. The file has one rule for everybody with
+ * the client ID in it, and the given number for this user, of which the last allows.
  */
 @State(Scope.Thread)
 public class AccessCheck {

@@ -14,7 +14,7 @@ import io.carillon.session.WithheldMessages;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A durable session's view of its shard, with nothing behind it: no record is kept. */
+/** A stub of a durable session's shard, which stores nothing. */
 final class FakeShard implements Effects, QueueStore {
     private long records;
     private int lastPublishId;

@@ -17,9 +17,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Messages for durable sessions on all shards of a node, two loops and the committer at work
- * together, each shard with so many records under way; per message. One is two records, see {@link
- * QueueWriter}.
+ * Measures the cost per message when two loops and the committer write for durable sessions on all
+ * shards, each with the given number of records in flight. See {@link QueueWriter}.
  */
 @State(Scope.Thread)
 public class GroupCommit {
@@ -38,7 +37,7 @@ public class GroupCommit {
     private TemporaryStore store;
     private LocalLog<ShardRecord> log;
 
-    /** Keeps one shard at work. On its loop. */
+    /** Keeps one shard busy. On its loop. */
     private final class Feeder {
         private final ThreadLoop loop;
         private final QueueWriter writer;

@@ -2,7 +2,7 @@ package io.carillon.jmh.subject;
 
 import io.carillon.topic.Subscriber;
 
-/** A subscriber of which only the trie knows. */
+/** A subscriber that exists only in the trie. */
 record Listener(String clientId) implements Subscriber {
     @Override
     public int deliveryLoop() {

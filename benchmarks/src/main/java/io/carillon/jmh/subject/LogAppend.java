@@ -13,9 +13,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * One turn of a shard's loop with so many messages for a durable session, from the first append
- * until all are committed, on one thread: what a commit takes where nothing else runs. Per turn,
- * not per message.
+ * Measures one turn of a shard loop with the given number of messages for a durable session, from
+ * the first append until all are committed, on one thread. Reported per turn.
  */
 @State(Scope.Thread)
 public class LogAppend {
@@ -54,7 +53,7 @@ public class LogAppend {
     public long turn() {
         loop.execute(turn);
         while (loop.runTurn() || committer.runTurn()) {
-            // until the commit has been told
+            // until the commit is reported
         }
         if (committed != appended) {
             throw new IllegalStateException(committed + " of " + appended + " are committed");

@@ -12,8 +12,8 @@ import io.netty.channel.local.LocalAddress;
 import java.net.SocketAddress;
 
 /**
- * A connection without a socket: bytes come in by its pipeline, and those that it is to send are
- * counted and let go, as by a network that is always ready.
+ * A channel without a socket. Input is fired into its pipeline, and output is counted and released,
+ * as by a network that is always writable.
  */
 final class MemoryChannel extends AbstractChannel {
     private static final ChannelMetadata METADATA = new ChannelMetadata(false);
@@ -81,7 +81,7 @@ final class MemoryChannel extends AbstractChannel {
 
     @Override
     protected void doBeginRead() {
-        // Who owns the channel brings the bytes.
+        // The owner supplies the input.
     }
 
     @Override

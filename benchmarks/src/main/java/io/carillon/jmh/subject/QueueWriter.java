@@ -25,11 +25,11 @@ import java.util.Queue;
 import java.util.function.IntConsumer;
 
 /**
- * A shard that does nothing but write: each message of 64 bytes is queued for one durable session,
- * and done with a little later, as when its client keeps up. On the shard's loop.
+ * A shard that only writes. Each 64-byte message is queued for one durable session and completed
+ * shortly after, as when its client keeps up. On the shard's loop.
  */
 final class QueueWriter implements ShardMachine<ShardRecord> {
-    /** A message is done with when so many further ones are queued. */
+    /** A message is completed once this many later ones are queued. */
     private static final int BEHIND = 64;
 
     private final LocalLog<ShardRecord> log;
@@ -42,7 +42,7 @@ final class QueueWriter implements ShardMachine<ShardRecord> {
     private Epoch epoch = new Epoch(0, 0);
     private long next;
 
-    /** The first places of the chunks that are stored, upwards. */
+    /** The first positions of the stored chunks, ascending. */
     private final Queue<Long> chunks = new ArrayDeque<>();
 
     QueueWriter(LocalLog<ShardRecord> log, int shard, IntConsumer committed) {
@@ -58,10 +58,10 @@ final class QueueWriter implements ShardMachine<ShardRecord> {
     }
 
     /**
-     * Appends what messages that come in one turn bring about: one record, in which they are queued
-     * and as many of those before are done with.
+     * Appends one turn's record, which queues that many messages and completes as many earlier
+     * ones.
      *
-     * @return how many records
+     * @return the number of records
      */
     int append(int messages) {
         long first = next;
@@ -77,7 +77,7 @@ final class QueueWriter implements ShardMachine<ShardRecord> {
         return 1;
     }
 
-    /** All but the last entries are done with, and with them the chunks that have no other. */
+    /** Completes all but the latest entries, and removes the chunks that become empty. */
     private List<Advance> advance() {
         long head = next - BEHIND;
         if (head <= 0) {

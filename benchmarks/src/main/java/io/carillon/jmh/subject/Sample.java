@@ -70,7 +70,7 @@ final class Sample {
         return bytes;
     }
 
-    /** A server's decoder that has had its CONNECT. */
+    /** A server's decoder after its CONNECT. */
     static PacketDecoder decoder(MqttVersion version) throws Exception {
         PacketDecoder decoder = new PacketDecoder(DecoderLimits.DEFAULT, CLOCK, Side.SERVER);
         ByteBuf connect = bytes(version, connect(version, "client"), 1);

@@ -14,8 +14,9 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * RocksDB alone, for each new row like those of the load {@code retained}: the least that setting a
- * retained message can cost. Flushes and compactions count only in a run of some seconds.
+ * Measures RocksDB alone per new row like those of the {@code retained} load, which is the lower
+ * bound for setting a retained message. Flushes and compactions appear only in runs of several
+ * seconds.
  */
 @State(Scope.Thread)
 public class StoreWrite {

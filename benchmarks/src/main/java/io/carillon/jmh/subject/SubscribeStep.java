@@ -8,7 +8,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** A subscription that comes and goes in a trie of so many filters. */
+/** Measures a subscribe and unsubscribe in a trie with the given number of filters. */
 @State(Scope.Thread)
 public class SubscribeStep {
     @Param({"1000", "100000"})

@@ -179,7 +179,7 @@ final class TableBroker {
         io.runNow();
     }
 
-    /** Lets everything come to rest. */
+    /** Runs until all loops are idle. */
     private void settle() {
         boolean busy = true;
         while (busy) {

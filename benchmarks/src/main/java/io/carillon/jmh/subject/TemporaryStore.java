@@ -14,8 +14,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A node's store in a folder that goes when it is closed; below the folder for temporary files, so
- * that {@code -jvmArgsAppend -Djava.io.tmpdir=FOLDER} says which disk is measured.
+ * A node's store in a temporary directory that is deleted on close. {@code -jvmArgsAppend
+ * -Djava.io.tmpdir=FOLDER} selects the disk to measure.
  */
 final class TemporaryStore implements AutoCloseable {
     private final Path folder;

@@ -20,8 +20,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.infra.Blackhole;
 
 /**
- * A message through a transient session, with the packets of its exchange; QoS 0 passes the session
- * by.
+ * A message through a transient session, with the packets of its exchange. QoS 0 bypasses the
+ * session.
  */
 @State(Scope.Thread)
 public class TransientStep {

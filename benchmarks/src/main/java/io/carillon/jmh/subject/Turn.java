@@ -93,7 +93,7 @@ public class Turn {
         broker.endTurn();
     }
 
-    /** The channel reads these bytes, which stay the caller's. */
+    /** Fires these bytes into the channel. The caller keeps its reference. */
     private static void read(MemoryChannel channel, ByteBuf bytes) {
         channel.pipeline().fireChannelRead(bytes.retainedDuplicate());
         channel.pipeline().fireChannelReadComplete();

@@ -1,4 +1,4 @@
-/** The operations that are measured one by one, and what stands in for the broker around them. */
+/** Microbenchmarks of single operations, and the stubs that replace the rest of the broker. */
 @NullMarked
 package io.carillon.jmh.subject;
 
