@@ -41,7 +41,7 @@ final class DelayedRoutesTest {
                             .getAsString();
             assertTrue(
                     summary.endsWith(
-                            "reaches reader/1, but the message is published to t/a after 9 seconds"),
+                            "reaches reader/1, but the message is published to t/a after 9 seconds; no publisher was checked"),
                     summary);
         }
     }
