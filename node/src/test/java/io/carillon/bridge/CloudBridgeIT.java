@@ -242,6 +242,25 @@ final class CloudBridgeIT {
         }
     }
 
+    /** AWS sends no stored message for a wildcard, so none would take a skipped one's place. */
+    @Test
+    void aCommandThatIsRepeatedAsTheBridgeSubscribesArrives() throws Exception {
+        CloudStandIn aws = add("aws", Service.AWS, Manual.example(PAGE, "AWS IoT Core"));
+        TestClient device = start();
+        device.subscribe("commands/#", 1);
+        var stop =
+                io.carillon.mqtt.packet.Message.of(
+                        Topic.of("plant-7/commands/pump"), "stop".getBytes(UTF_8));
+        aws.afterSuback.add(new Publish(stop, QoS.AT_LEAST_ONCE, true, false, 1));
+        aws.open = true;
+        assertEquals("stop", device.receive().payload());
+        await("the PUBACK", () -> aws.acknowledged.get() == 1);
+
+        aws.afterSuback.add(new Publish(stop, QoS.AT_LEAST_ONCE, true, false, 2));
+        aws.disconnect();
+        assertEquals("stop", device.receive().payload());
+    }
+
     @Test
     void withoutARateABacklogIsThrottledButNotLost() throws Exception {
         String example =

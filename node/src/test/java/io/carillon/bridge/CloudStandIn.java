@@ -32,6 +32,8 @@ import java.net.Socket;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -80,6 +82,9 @@ final class CloudStandIn implements AutoCloseable {
     volatile boolean working = true;
 
     volatile boolean open;
+
+    /** Live messages, of which one follows each SUBACK. */
+    final Queue<Publish> afterSuback = new ConcurrentLinkedQueue<>();
 
     private final Service service;
     private final String host;
@@ -193,17 +198,20 @@ final class CloudStandIn implements AutoCloseable {
                                 .receiveMaximum(100)
                                 .maximumQos(service.maximumQos)
                                 .maximumPacketSize(service.bytesMax)
+                                .subscriptionIdentifiersAvailable(service != Service.AWS)
                                 .build()));
     }
 
     private boolean subscribe(Subscribe subscribe) throws IOException {
         subscribe.requests().forEach(each -> filters.add(each.filter()));
         int count = subscribe.requests().size();
+        Publish live = afterSuback.poll();
         return count <= 8
                 && send(
                         new Suback(
                                 subscribe.packetId(),
-                                Collections.nCopies(count, ReasonCode.GRANTED_QOS_1)));
+                                Collections.nCopies(count, ReasonCode.GRANTED_QOS_1)))
+                && (live == null || send(live));
     }
 
     private boolean publish(Publish packet) throws IOException {
@@ -254,6 +262,10 @@ final class CloudStandIn implements AutoCloseable {
         new PacketEncoder(version, InstantSource.system()).encode(packet, out);
         connection.getOutputStream().write(ByteBufUtil.getBytes(out));
         return true;
+    }
+
+    void disconnect() throws IOException {
+        connection.close();
     }
 
     @Override
