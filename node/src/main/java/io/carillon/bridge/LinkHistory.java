@@ -47,7 +47,7 @@ final class LinkHistory {
     void queueIs(BridgeHost.Backlog size) {
         backlog = size;
         if (resend.overflows(size)) {
-            mirror.remoteIsIncomplete();
+            mirror.queueOverflowed();
         }
     }
 

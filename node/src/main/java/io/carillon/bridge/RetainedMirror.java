@@ -80,6 +80,7 @@ final class RetainedMirror {
     private boolean meetsBacklog;
     private boolean needsAll = true;
     private boolean inconclusive;
+    private boolean hasOverflowed;
 
     /** An earlier run has received values that this one does not know. */
     private boolean inherited;
@@ -109,6 +110,12 @@ final class RetainedMirror {
     /** The remote broker may lack local values that nobody has deleted. */
     void remoteIsIncomplete() {
         visible.clear();
+    }
+
+    /** The outgoing queue may have lost values and deletions. */
+    void queueOverflowed() {
+        hasOverflowed = true;
+        remoteIsIncomplete();
     }
 
     boolean needsAll() {
@@ -255,7 +262,9 @@ final class RetainedMirror {
             return Verdict.SKIP;
         }
         if (isOwn) {
-            return local.isCopy ? Verdict.RESTORE : Verdict.SKIP;
+            // If the queue has brought all local deletions, a remote one has crossed this value.
+            boolean crossed = !local.hasLocalValue() && unsent == Unsent.NONE && !hasOverflowed;
+            return local.isCopy || crossed ? Verdict.RESTORE : Verdict.SKIP;
         }
         return Verdict.FORWARD;
     }

@@ -150,6 +150,23 @@ final class RetainedStateTest {
         assertBothRetain(retainedAt(sites.edge));
     }
 
+    @Test
+    void aWriteThatCrossesADeletionEndsEqualDespiteARestart() {
+        start("5", 1);
+        beginOutage();
+        Published written = retain(plant, "both/a", 1, 8);
+        retain(office, "both/a", 1, 0);
+        sites.link.cut(0);
+        sites.await(
+                30,
+                () -> retainedAt(sites.central).contains(written) && sites.bridge().isConnected());
+        sites.world.pass(300);
+        assertEquals(Set.of(), retainedAt(sites.edge));
+        sites.edge.crash();
+        sites.edge.start();
+        assertBothRetain(List.of(written));
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void onlyTheLastValueOfWhatChangedGoesOut(boolean restarts) {
