@@ -91,7 +91,7 @@ final class DocumentedExamplesTest {
     }
 
     private static String printWithoutOrigins(String yaml) throws ConfigException {
-        return Configs.effective(yaml, Map.of()).toYaml().replaceAll(" # .*, line \\d+", "");
+        return Configs.effective(yaml, Map.of()).toYaml().replaceAll(" # test.yaml, line \\d+", "");
     }
 
     private static String withSampleFiles(String yaml) {
