@@ -2,6 +2,8 @@ package io.carillon.bridge;
 
 import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.mqtt.codec.MalformedPacket;
+import io.carillon.mqtt.packet.BridgeGreeting;
+import io.carillon.mqtt.packet.ConnackProperties;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Puback;
@@ -24,6 +26,9 @@ public final class InboundRelay {
     private final BridgeDirection direction;
 
     public InboundRelay(InstantSource clock, BiConsumer<Long, Runnable> timer, Runnable reconnect) {
+        // Only a remote Carillon gets the error codes that the tests check.
+        remote.client.accepted(
+                ConnackProperties.builder().userProperties(BridgeGreeting.PROPERTIES).build());
         direction =
                 new BridgeDirection(
                         "inbound",
