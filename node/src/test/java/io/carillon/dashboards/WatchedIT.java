@@ -64,7 +64,7 @@ final class WatchedIT {
      */
     private static final Pattern UNUSED =
             Pattern.compile(
-                    "carillon_(certificate|crl|api_token|identity_provider|bridge|partitions)_");
+                    "carillon_(certificate|tls_leaf|crl|api_token|identity_provider|bridge|partitions)_");
 
     /** With an idle sink, work queue and stream, so that their series exist. */
     @RegisterExtension

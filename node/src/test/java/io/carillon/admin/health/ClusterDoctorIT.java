@@ -61,7 +61,9 @@ final class ClusterDoctorIT {
         String onAllNodes = "DefaultAllow \\(\\S+, \\S+, \\S+\\)";
         await().untilAsserted(() -> ctl.expect(onAllNodes, "doctor", "--fail-on=never"));
         nodes.get(1).kill();
-        await().untilAsserted(() -> ctl.expect("CarillonNodeDown", "cluster", "status"));
+        // The start time appears once a node has detected the failure and recorded it.
+        String recorded = "(?s)CarillonNodeDown(?:(?!Effect:).)*Since:";
+        await().untilAsserted(() -> ctl.expect(recorded, "cluster", "status"));
         ctl.expect("is removed", "node", "remove", "--yes", nodes.get(1).name());
         ctl.expect("redundancy is missing", Carillonctl.LONG_TIMEOUT, "cluster", "sync");
         await().untilAsserted(
