@@ -265,11 +265,8 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
             return;
         }
         if (isIdle(loop)) {
-            loop.atTurnEnd(
-                    () ->
-                            commitFrom(
-                                    loop)); // after the loop's other shard logs have been written
-                                            // too
+            // After the loop's other shard logs have been written too.
+            loop.atTurnEnd(() -> commitFrom(loop));
         } else {
             committer.offer(this::commit);
         }

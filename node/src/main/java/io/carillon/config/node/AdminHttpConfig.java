@@ -44,10 +44,8 @@ public record AdminHttpConfig(BindAddress bind, boolean chosen, int requestRate)
     static Optional<AdminHttpConfig> from(Values values, BindAddress grpc) {
         BindAddress bind = values.get(BIND);
         boolean chosen = !bind.toString().equals(STANDARD);
-        if (!chosen
-                && grpc
-                        .isLoopback()) { // nodes that use separate addresses for gRPC also do for
-                                         // HTTP
+        // Nodes that use separate addresses for gRPC also do for HTTP.
+        if (!chosen && grpc.isLoopback()) {
             bind = new BindAddress(grpc.host(), grpc.port() == 0 ? 0 : bind.port());
         }
         return values.get(ENABLED)

@@ -187,11 +187,8 @@ public final class DtlsGate extends ChannelDuplexHandler {
             begun.receive(verified ? datagram : ByteBuffer.wrap(hello.bytes()), ByteBuf::release);
             if (verified) {
                 if (rate != null) {
-                    var _ =
-                            rate.admits(
-                                    client
-                                            .getAddress()); // the address is verified, so no one
-                                                            // else can exhaust its limit
+                    // The address is verified, so no one else can exhaust its limit.
+                    var _ = rate.admits(client.getAddress());
                 }
                 begin(context, client, begun);
             }

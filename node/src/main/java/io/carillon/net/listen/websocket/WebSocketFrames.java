@@ -94,9 +94,8 @@ final class WebSocketFrames extends ByteToMessageDecoder implements WebSocketFra
         mask = key;
         left = length;
         if (opcode == TEXT) {
-            out.add(
-                    new TextWebSocketFrame()); // its content is irrelevant, because text frames are
-                                               // rejected
+            // Its content is irrelevant, because text frames are rejected.
+            out.add(new TextWebSocketFrame());
         }
     }
 

@@ -41,10 +41,8 @@ public final class Heartbeats {
     private void beat(Loop loop) {
         List<Runnable> due = next.remove(loop);
         if (due != null) {
-            due.forEach(
-                    loop
-                            ::executeUrgent); // separately, so that one failure does not affect the
-                                              // others
+            // Separately, so that one failure does not affect the others.
+            due.forEach(loop::executeUrgent);
         }
     }
 }
