@@ -11,7 +11,7 @@ import java.security.SecureRandom;
 import java.util.Base64;
 
 /**
- * A token for local calls, in a file that only the node's user can read: whoever can read the
+ * A token for local calls, in a file that only the node's user can read. A user who can read the
  * node's data may also operate it. Each start creates a new one.
  */
 public final class LocalToken {

@@ -54,7 +54,7 @@ public final class Unanswered {
         }
     }
 
-    /** True if the listener completes a TLS handshake, whoever signed its certificate. */
+    /** True if the listener completes a TLS handshake, even with an untrusted certificate. */
     static boolean speaksTls(String address) {
         URI uri = URI.create("tls://" + address);
         try (Socket plain = new Socket()) {
