@@ -3,12 +3,14 @@ package io.carillon.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.integration.definition.ConnectorKind;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.record.ShardHash;
 import io.carillon.simulation.world.SimNode;
+import io.carillon.simulation.world.SimOperator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -89,6 +91,53 @@ class RelayedWillTest {
         assertEquals(List.of(1), returned.numbers);
     }
 
+    /** The will waits for a fence that a node cannot confirm, and that node misses the copy. */
+    @Test
+    void aCleanSessionGetsAWillThatWaitedForAnAddedPartition() {
+        bed = new Testbed(1, true, Map.of("cluster.failureTimeout", "40s"), _ -> {});
+        assertTrue(bed.world().passUntil(120_000, bed::isReady));
+        growQueue(1);
+        bed.step(3_000);
+        int leader = leaderOf("device");
+        int cutOff = (leader + 1) % 3;
+        int third = (leader + 2) % 3;
+        for (int shard = 0; shard < Testbed.SHARDS; shard++) {
+            bed.transfer(shard, leader);
+        }
+        bed.step(1_000);
+        ScriptedDevice dashboard =
+                new ScriptedDevice(bed.world(), bed.machine(third), "dashboard", true, 0, 10)
+                        .subscribe("t");
+        ScriptedDevice first = device(leader);
+
+        growQueue(32);
+        assertTrue(
+                bed.world()
+                        .passUntil(
+                                30_000,
+                                () -> bed.node(leader).router().isRepartitioning(Topic.of("t"))));
+        bed.cut(leader, cutOff);
+        bed.cut(third, cutOff);
+        first.socket.close();
+        bed.step(100);
+        new ScriptedDevice(bed.world(), bed.machine(cutOff), "device", true, 0, 10);
+        bed.step(4_500);
+        assertEquals(List.of(), dashboard.numbers);
+
+        bed.crash(leader);
+        bed.restart(leader);
+        bed.step(60_000);
+        assertEquals(List.of(0), dashboard.numbers);
+    }
+
+    private void growQueue(int partitions) {
+        Map<String, ?> queue =
+                Map.of("filter", "t", "strategy", "sticky-topic", "partitions", partitions);
+        var _ =
+                new SimOperator(bed.machine(leaderOf("device")))
+                        .define(ConnectorKind.WORK_QUEUE, "q", queue);
+    }
+
     private int leaderOf(String clientId) {
         return bed.leaderOf(ShardHash.shardOf(clientId, Testbed.SHARDS));
     }
@@ -97,9 +146,9 @@ class RelayedWillTest {
         return new ScriptedDevice(bed.world(), bed.machine(leaderOf(id)), id, false, 0, 10);
     }
 
-    private void device(int node) {
+    private ScriptedDevice device(int node) {
         Message offline = Message.of(Topic.of("t"), new byte[4]);
         Will will = new Will(offline, QoS.AT_LEAST_ONCE, false, 0, -1);
-        new ScriptedDevice(bed.world(), bed.machine(node), "device", true, 0, 10, will);
+        return new ScriptedDevice(bed.world(), bed.machine(node), "device", true, 0, 10, will);
     }
 }

@@ -258,6 +258,13 @@ public final class DueWill {
     }
 
     private void relayIfSlow() {
+        // After a relay, the next leader skips clean sessions. So this node must have routed it.
+        ShardRouter router = shard.publisher().get();
+        if (inFlight != null
+                && (!router.isInSync()
+                        || router.isRepartitioning(inFlight.publication().message().topic()))) {
+            dueSince = wills.seconds();
+        }
         stallAfter(isDiskFull() ? 0 : RELAY_SECONDS);
     }
 
