@@ -114,6 +114,56 @@ final class ConnectTest {
         refuses(broker, user("three", "ann"), ReasonCode.SERVER_BUSY);
     }
 
+    @Test
+    void simultaneousConnectsDoNotExceedTheCeiling() {
+        TestBroker broker = slowBrokerFor(2);
+        TestClient first = broker.open().send(user("one", "ann"));
+        TestClient second = broker.open().send(user("two", "ann"));
+        refuses(broker, user("three", "ann"), ReasonCode.SERVER_BUSY);
+
+        broker.sessions.answer(broker.sessions.requests.getFirst());
+        broker.settle();
+        assertEquals(ReasonCode.SUCCESS, first.expect(Connack.class).reason());
+        refuses(broker, user("three", "ann"), ReasonCode.SERVER_BUSY);
+
+        broker.sessions.last().channel().refused(ReasonCode.SERVER_UNAVAILABLE, "no leader");
+        broker.settle();
+        assertEquals(ReasonCode.SERVER_UNAVAILABLE, second.expect(Connack.class).reason());
+        broker.sessions.held = false;
+        broker.open().in(user("three", "ann"));
+    }
+
+    @Test
+    void aRepeatedConnectSharesTheSlotOfTheUnansweredOne() {
+        TestBroker broker = slowBrokerFor(1);
+        broker.open().send(user("one", "ann"));
+        TestClient again = broker.open().send(user("one", "ann"));
+        broker.sessions.requests.forEach(broker.sessions::answer);
+        broker.settle();
+        assertEquals(ReasonCode.SUCCESS, again.expect(Connack.class).reason());
+    }
+
+    @Test
+    void aTakeoverKeepsItsSlotAfterTheFormerConnectionHasClosed() {
+        TestBroker broker = slowBrokerFor(1);
+        broker.sessions.held = false;
+        TestClient first = broker.open().in(user("one", "ann"));
+        broker.sessions.held = true;
+        broker.open().send(user("one", "ann"));
+        var _ = first.channel().close();
+        broker.settle();
+        refuses(broker, user("two", "ann"), ReasonCode.SERVER_BUSY);
+    }
+
+    /** A node with room for so many clients, whose shards respond only when the test says so. */
+    private TestBroker slowBrokerFor(int clients) {
+        limits.refusals = RefusalPolicy.ALWAYS_CONNACK;
+        TestBroker broker = new TestBroker(limits);
+        broker.factory.limitClients(clients);
+        broker.sessions.held = true;
+        return broker;
+    }
+
     /**
      * An in-process bridge is not reported as a login. Otherwise it could be banned for flapping
      * when the remote broker flaps.

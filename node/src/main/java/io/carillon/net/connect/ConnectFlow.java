@@ -71,6 +71,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
     private @Nullable Exchange exchange;
     private @Nullable Accepted accepted;
     private boolean counted;
+    private boolean reserved;
     private boolean queued;
     private boolean extended;
     private boolean leftAtOnce;
@@ -293,9 +294,12 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
         boolean replaces =
                 ContinuedChannel.isMarked(connection.channel())
                         || open.replaces(agreed.clientId(), user);
-        if (!replaces && open.isFull()) {
-            connection.close(ReasonCode.SERVER_BUSY, "this node's heap is full of connections");
-            return;
+        if (open.hasCeiling()) {
+            reserved = open.reserve(agreed.clientId(), replaces);
+            if (!reserved) {
+                connection.close(ReasonCode.SERVER_BUSY, "this node's heap is full of connections");
+                return;
+            }
         }
         if (!authorization.fitsLimits(will, replaces)) {
             return;
@@ -373,6 +377,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                 new ConnectedStage(connection, broker, open, client, agreed, attached);
         connection.stage(stage);
         open.add(client.id(), stage);
+        releaseReservation();
         stage.start();
         // From here on, a ban or password change finds the connection. Check for one that came
         // earlier.
@@ -533,9 +538,17 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
     public void ended(ReasonCode reason) {
         open.stalled().remove(connection.channel());
         connection.deliveryLoop().timeouts().clear(this);
+        releaseReservation();
         if (counted && accepted != null) {
             counted = false;
             open.users().leaves(accepted.identity().userName());
+        }
+    }
+
+    private void releaseReservation() {
+        if (reserved) {
+            reserved = false;
+            open.release(Objects.requireNonNull(negotiated).clientId());
         }
     }
 

@@ -7,6 +7,7 @@ import io.carillon.net.connection.ClientIdConflicts;
 import io.carillon.net.connection.DenialHistory;
 import io.carillon.net.connection.DisconnectHistory;
 import io.carillon.net.connection.UndeliverableMessages;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -29,6 +30,10 @@ public final class OpenConnections implements ClientConnection.Registry {
     private final UserQuota users;
     private final Consumer<String> letIn;
     private final RandomGenerator random;
+
+    /** The number of reservations by client ID. It is its own lock. */
+    private final Map<String, Integer> reserved = new HashMap<>();
+
     private volatile long clientsMax = Long.MAX_VALUE;
 
     /**
@@ -103,8 +108,38 @@ public final class OpenConnections implements ClientConnection.Registry {
         clientsMax = max;
     }
 
+    /** Whether new clients need a reservation. Only a node that has been full has a ceiling. */
+    boolean hasCeiling() {
+        return clientsMax != Long.MAX_VALUE;
+    }
+
     public boolean isFull() {
-        return clientsMax != Long.MAX_VALUE && clients.size() >= clientsMax;
+        return hasCeiling() && clients.size() >= clientsMax;
+    }
+
+    /**
+     * Counts a client toward the ceiling while its session opens, until {@link #release}. Returns
+     * false if there is no room.
+     *
+     * @param replaces whether it replaces another connection, in which case it is always allowed
+     */
+    boolean reserve(String clientId, boolean replaces) {
+        synchronized (reserved) {
+            // An ID has only one connection, so it does not compete with others for a second slot.
+            boolean hasSlot = reserved.containsKey(clientId) || clients.containsKey(clientId);
+            if (!replaces && clients.size() + (hasSlot ? 0 : reserved.size()) >= clientsMax) {
+                return false;
+            }
+            reserved.merge(clientId, 1, Integer::sum);
+            return true;
+        }
+    }
+
+    /** For an accepted client, call it after {@link #add}, so that it is never uncounted. */
+    void release(String clientId) {
+        synchronized (reserved) {
+            reserved.computeIfPresent(clientId, (_, count) -> count == 1 ? null : count - 1);
+        }
     }
 
     /** Returns true if a new connection of that client would replace one of the same user. */
