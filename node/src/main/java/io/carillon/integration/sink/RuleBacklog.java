@@ -7,10 +7,11 @@ import io.carillon.integration.sink.api.SinkMessage;
 import io.carillon.integration.sink.api.SinkTarget;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,7 @@ final class RuleBacklog implements Backlog {
     private final SinkSetup sink;
     private final Queue queue;
     private final RuleCounters counters;
-    private final Map<Long, Integer> sent = new HashMap<>();
+    private final NavigableMap<Long, Integer> sent = new TreeMap<>();
     private @Nullable SinkRule rule;
 
     RuleBacklog(SinkSetup sink, Queue queue) {

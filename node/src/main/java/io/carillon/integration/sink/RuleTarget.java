@@ -8,11 +8,11 @@ import io.carillon.integration.sink.api.SinkMessage;
 import io.carillon.integration.sink.api.SinkTarget;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 
 /**
@@ -22,11 +22,12 @@ import java.util.Optional;
  * @param sent for a target without batches, how many outputs of an unfinished input it has, by
  *     sequence number. It outlives the connection, so that a rate limit cannot starve a large split
  */
-record RuleTarget(SinkRule rule, SinkTarget target, boolean takesBatches, Map<Long, Integer> sent)
+record RuleTarget(
+        SinkRule rule, SinkTarget target, boolean takesBatches, NavigableMap<Long, Integer> sent)
         implements SinkTarget {
 
-    /** Inputs can expire or be dropped while they are unfinished, so the oldest are forgotten. */
-    private static final int UNFINISHED_MAX = 1_024;
+    /** Each probe can leave an input unfinished. So many take about 1 MB. */
+    private static final int UNFINISHED_MAX = 16_384;
 
     private List<SinkMessage> outputs(SinkMessage input) throws RecordRefused {
         List<SinkMessage> known = input.outputs();
@@ -35,6 +36,13 @@ record RuleTarget(SinkRule rule, SinkTarget target, boolean takesBatches, Map<Lo
 
     @Override
     public String write(List<SinkMessage> inputs, Map<String, Long> offsets)
+            throws RecordRefused, IOException {
+        // These are the queue's oldest inputs, so earlier ones have expired or were dropped.
+        sent.headMap(inputs.getFirst().queued().seq()).clear();
+        return writeOutputs(inputs, offsets);
+    }
+
+    private String writeOutputs(List<SinkMessage> inputs, Map<String, Long> offsets)
             throws RecordRefused, IOException {
         List<SinkMessage> outputs = new ArrayList<>();
         for (SinkMessage input : inputs) {
@@ -60,9 +68,6 @@ record RuleTarget(SinkRule rule, SinkTarget target, boolean takesBatches, Map<Lo
         if (!refused.isEmpty()) {
             throw refused.getFirst();
         }
-        if (from == 0 && sent.size() >= UNFINISHED_MAX) {
-            sent.remove(Collections.min(sent.keySet()));
-        }
         String answer = "";
         for (int i = from; i < outputs.size(); i++) {
             answer = target.write(List.of(outputs.get(i)), Map.of());
@@ -79,7 +84,12 @@ record RuleTarget(SinkRule rule, SinkTarget target, boolean takesBatches, Map<Lo
             throw new RecordRefused("the rule has no output for this message", input);
         }
         if (!isTransactional()) {
-            write(List.of(input), Map.of());
+            if (outputs.size() > 1
+                    && sent.size() >= UNFINISHED_MAX
+                    && !sent.containsKey(input.queued().seq())) {
+                throw new RecordRefused("too many splits are partly written", input);
+            }
+            writeOutputs(List.of(input), Map.of());
             return;
         }
         try {

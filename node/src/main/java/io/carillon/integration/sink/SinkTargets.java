@@ -22,9 +22,9 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.record.Queued;
 import io.carillon.record.Stamp;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Opens the target of a sink. The classes of a library are loaded only when a sink needs them. */
 public final class SinkTargets {
@@ -82,7 +82,7 @@ public final class SinkTargets {
         test.setOutputs(outputs);
         try (SinkTarget target =
                 new RuleTarget(
-                        rule, open(sink, setup), sink.target().takesBatches(), new HashMap<>())) {
+                        rule, open(sink, setup), sink.target().takesBatches(), new TreeMap<>())) {
             if (rollBack && target.isTransactional() && !outputs.isEmpty()) {
                 target.probe(test);
                 return "written and rolled back";

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.integration.rule.SinkRule;
 import io.carillon.integration.sink.api.Position;
+import io.carillon.integration.sink.api.RecordRefused;
 import io.carillon.integration.sink.api.Screening;
 import io.carillon.integration.sink.api.SinkMessage;
 import io.carillon.integration.sink.api.SinkTarget;
@@ -13,11 +14,13 @@ import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Queued;
-import java.io.IOException;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class RuleTargetTest {
@@ -29,14 +32,32 @@ class RuleTargetTest {
     /** A full queue may drop each input before the target has accepted all of its outputs. */
     @Test
     void theProgressOfAbandonedInputsDoesNotAccumulate() {
-        Map<Long, Integer> sent = new HashMap<>();
+        NavigableMap<Long, Integer> sent = new TreeMap<>();
         RuleTarget target = new RuleTarget(SPLIT, new FirstItemsOnly(), false, sent);
         for (long seq = 0; seq < 5_000; seq++) {
             List<SinkMessage> batch = List.of(input(seq));
-            assertThrows(IOException.class, () -> target.write(batch, Map.of()));
+            assertThrows(RecordRefused.class, () -> target.write(batch, Map.of()));
             assertEquals(1, sent.get(seq));
         }
-        assertTrue(sent.size() <= 1_024, sent.size() + " inputs are remembered");
+        assertEquals(1, sent.size());
+    }
+
+    /** The search for a witness passes over the whole backlog, again and again. */
+    @Test
+    void aLongBacklogOfPartlyRejectedInputsRepeatsNoOutput() {
+        NavigableMap<Long, Integer> sent = new TreeMap<>();
+        FirstItemsOnly endpoint = new FirstItemsOnly();
+        RuleTarget target = new RuleTarget(SPLIT, endpoint, false, sent);
+        int backlog = 20_000;
+        for (int pass = 0; pass < 2; pass++) {
+            assertThrows(RecordRefused.class, () -> target.write(List.of(input(0)), Map.of()));
+            for (long seq = 1; seq < backlog; seq++) {
+                SinkMessage candidate = input(seq);
+                assertThrows(RecordRefused.class, () -> target.probe(candidate));
+            }
+        }
+        assertEquals(Set.copyOf(endpoint.accepted).size(), endpoint.accepted.size());
+        assertTrue(sent.size() < backlog, sent.size() + " inputs are remembered");
     }
 
     private static SinkMessage input(long seq) {
@@ -46,12 +67,16 @@ class RuleTargetTest {
     }
 
     private static final class FirstItemsOnly implements SinkTarget {
+        final List<Long> accepted = new ArrayList<>();
+
         @Override
         public String write(List<SinkMessage> messages, Map<String, Long> offsets)
-                throws IOException {
-            if (messages.getFirst().index() > 0) {
-                throw new IOException("too many requests");
+                throws RecordRefused {
+            SinkMessage output = messages.getFirst();
+            if (output.index() > 0) {
+                throw new RecordRefused("bad request", output);
             }
+            accepted.add(output.queued().seq());
             return "";
         }
 
