@@ -9,12 +9,15 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The stored record that a stream was deleted. A shard drops a partition only because of such a
  * record.
  */
 public final class StreamDeletions {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
 
     /** A row for each name that was ever deleted. Its revision is the name's current generation. */
     public static final MetadataTable TABLE = MetadataTable.global("stream-deletions");
@@ -25,11 +28,14 @@ public final class StreamDeletions {
      */
     private static final int DETAILED_ROWS_MAX = 256;
 
+    /** Only this many rows may be longer than {@link #SHORT_ROW_BYTES}. */
+    private static final int LONG_ROWS_MAX = 1_024;
+
     /**
-     * Above this size, new rows omit the stream's end, which grows with its partitions. The rest
-     * holds the table's maximum number of names.
+     * Holds the end of 16 partitions with billions of messages each. With the two limits above, the
+     * table's maximum number of rows fits into its maximum size.
      */
-    private static final long BYTES_WITH_ENDS_MAX = MetadataTable.GLOBAL_BYTES_MAX / 2;
+    private static final int SHORT_ROW_BYTES = 160;
 
     private StreamDeletions() {}
 
@@ -47,9 +53,7 @@ public final class StreamDeletions {
      */
     public static CompletableFuture<MetadataWrite> of(String name, StreamCatalog catalog) {
         StreamSpec stream = catalog.find(name);
-        if (stream == null
-                || !catalog.allowsConsumers()
-                || bytes(catalog.layouts().store()) > BYTES_WITH_ENDS_MAX) {
+        if (stream == null || !catalog.allowsConsumers()) {
             return CompletableFuture.completedFuture(of(name));
         }
         CompletableFuture<RecentTopics> recent =
@@ -57,14 +61,19 @@ public final class StreamDeletions {
                         ? RecentTopics.read(catalog.store(), stream.layout())
                         : CompletableFuture.completedFuture(RecentTopics.NONE);
         return recent.thenCompose(topics -> withEnd(catalog.store(), stream.id(), topics))
-                .thenApply(deleted -> MetadataWrite.put(TABLE, name, deleted.encode()))
+                .thenApply(deleted -> withinLimit(name, deleted.encode(), catalog))
                 .exceptionally(_ -> of(name));
     }
 
-    private static long bytes(MetadataStore store) {
-        return store.local(TABLE).values().stream()
-                .mapToLong(row -> row.key().length() + row.value().length)
-                .sum();
+    private static MetadataWrite withinLimit(String name, byte[] row, StreamCatalog catalog) {
+        if (row.length <= SHORT_ROW_BYTES || catalog.deletedNames() < LONG_ROWS_MAX) {
+            return MetadataWrite.put(TABLE, name, row);
+        }
+        LOG.warn(
+                "stream {} has too many partitions to record its end after {} deleted names; if it is created again, its readers get a gap of 1, whatever they missed",
+                name,
+                LONG_ROWS_MAX);
+        return of(name);
     }
 
     /** Adds the stream's end, read last so that messages that arrived meanwhile count as unread. */

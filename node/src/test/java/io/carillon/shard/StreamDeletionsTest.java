@@ -1,44 +1,56 @@
 package io.carillon.shard;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.metadata.InMemoryMetadataStore;
-import io.carillon.metadata.MetadataTable;
 import io.carillon.metadata.MetadataWrite;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamDeletions;
-import io.carillon.stream.StreamLayouts;
+import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The rows of deleted streams are permanent, so large ones must not use up their table. */
 class StreamDeletionsTest {
-    private static final int LONGEST_NAME = 32;
-
     private final TestStream stream = new TestStream(1);
     private final InMemoryMetadataStore store = new InMemoryMetadataStore();
     private final StreamCatalog catalog =
-            new StreamCatalog(
-                    () -> true, () -> true, _ -> Optional.empty(), new StreamLayouts(store));
+            new StreamCatalog(() -> true, () -> true, _ -> Optional.empty(), null);
 
     @Test
-    void streamEndsAreRecordedOnlyWhileAllFurtherNamesStillFit() {
-        catalog.replace(stream.catalog.all(), Map.of());
-        catalog.bind(stream.catalog.store());
-        stream.publish("dev/1", "x");
-        assertTrue(deletionHasEnd());
-
-        long reserve = MetadataTable.GLOBAL_ROWS_MAX * (LONGEST_NAME + 1L);
-        byte[] large = new byte[MetadataWrite.VALUE_BYTES_MAX];
-        for (long used = 0; deletionHasEnd(); used += large.length) {
-            assertTrue(used + reserve < MetadataTable.GLOBAL_BYTES_MAX, used + " bytes are used");
-            commit(MetadataWrite.put(StreamDeletions.TABLE, "earlier-" + used, large));
-        }
+    void theEndOfAnOrdinaryStreamIsRecordedHoweverLargeTheTableIs() {
+        deleteEarlier(2_000, 10_000);
+        assertTrue(deletionHasEnd(16));
     }
 
-    private boolean deletionHasEnd() {
+    @Test
+    void theEndOfAWideStreamIsRecordedOnlyForTheFirstNames() {
+        deleteEarlier(1_023, 1);
+        assertTrue(deletionHasEnd(256));
+        assertEquals(1_024, StreamDeletions.generations(store).size());
+        assertFalse(deletionHasEnd(256));
+    }
+
+    private void deleteEarlier(int names, int rowBytes) {
+        byte[] row = new byte[rowBytes];
+        IntStream.range(0, names)
+                .forEach(i -> commit(MetadataWrite.put(StreamDeletions.TABLE, "earlier" + i, row)));
+    }
+
+    private boolean deletionHasEnd(int partitions) {
+        StreamId id = new StreamId("s", 0, partitions, true);
+        List<StreamSpec> specs = List.of(new StreamSpec(id, "dev/#", 0, 1L << 40, 0, false));
+        stream.catalog.replace(specs, Map.of());
+        catalog.replace(specs, StreamDeletions.generations(store));
+        catalog.bind(stream.catalog.store());
+        stream.publish("dev/1", "x");
+
         commit(stream.await(StreamDeletions.of("s", catalog)));
         assertTrue(StreamDeletions.generations(store).containsKey("s"));
         return StreamDeletions.lastEnd(store, "s").isPresent();
