@@ -32,7 +32,7 @@
 
   <properties>
     <!-- The version. VersionTest copies it to the chart, the image's label and the manual. -->
-    <revision>0.4.0</revision>
+    <revision>0.5.0</revision>
 
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Fixed, so that two builds of one commit give the same bytes. -->

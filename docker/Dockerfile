@@ -27,7 +27,7 @@ RUN /slim /picked
 FROM scratch
 COPY --from=base /picked/ /
 # Copied from pom.xml by VersionTest.
-ARG VERSION=0.4.0
+ARG VERSION=0.5.0
 ARG REVISION=unknown
 LABEL org.opencontainers.image.title="Carillon" \
       org.opencontainers.image.description="A clustered MQTT broker" \

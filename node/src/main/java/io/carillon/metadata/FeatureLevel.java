@@ -29,6 +29,7 @@ public final class FeatureLevel {
     /** The formats of release 7cd542f0 (0.4.0). */
     public static final int V5 = 5;
 
+    /** The formats of release 0.5.0. */
     public static final int V6 = 6;
 
     /** The highest level that this release supports. */

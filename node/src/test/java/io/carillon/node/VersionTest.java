@@ -59,7 +59,7 @@ final class VersionTest {
     /** Otherwise a rolling upgrade or a rollback would be impossible. */
     @Test
     void sharesAClusterWithThePreviousRelease() throws IOException {
-        Release previous = Release.parse("0.3.0");
+        Release previous = Release.parse("0.4.0");
         Release current = Release.parse(declared());
 
         assertTrue(current.compareTo(previous) > 0);
