@@ -78,7 +78,7 @@ final class Comparison {
         if (!broker.takes(load)) {
             return;
         }
-        if (load.name().equals(QuorumTable.KILL)) {
+        if (load.name().endsWith(SummaryTable.KILL)) {
             add(load, measureKill(load, broker, round));
             return;
         }

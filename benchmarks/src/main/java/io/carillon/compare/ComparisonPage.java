@@ -27,7 +27,7 @@ record ComparisonPage(
         options.given.forEach(b -> who.row(List.of(b.name(), "–", "at " + b.address())));
         page.append(who.text()).append('\n');
         missing.forEach((name, why) -> page.append(missingBroker(name, why)));
-        appendSection(page, "Summary", new QuorumTable(results, tables.loads()).text());
+        appendSection(page, "Summary", new SummaryTable(results, tables.loads()).text());
         appendSection(
                 page,
                 "Beside the best peer",

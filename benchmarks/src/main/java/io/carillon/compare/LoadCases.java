@@ -22,7 +22,7 @@ final class LoadCases {
     static List<LoadCase> of(Options options) {
         List<LoadCase> all = all(options);
         Set<String> known = new LinkedHashSet<>();
-        all.forEach(load -> known.add(group(load)));
+        all.forEach(load -> known.add(load.section().group()));
         all.forEach(load -> known.add(load.name()));
         for (String name : options.scenarios()) {
             if (!known.contains(name)) {
@@ -46,18 +46,16 @@ final class LoadCases {
                                 String.format(
                                         Locale.ROOT,
                                         "%-13s %-14s %s%n",
-                                        group(load),
+                                        load.section().group(),
                                         load.name(),
                                         load.title()))
                 .collect(Collectors.joining());
     }
 
     private static boolean selected(LoadCase load, Set<String> names) {
-        return names.isEmpty() || names.contains(load.name()) || names.contains(group(load));
-    }
-
-    private static String group(LoadCase load) {
-        return load.section().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return names.isEmpty()
+                || names.contains(load.name())
+                || names.contains(load.section().group());
     }
 
     private List<LoadCase> all() {
@@ -69,7 +67,16 @@ final class LoadCases {
         loads.addAll(cluster());
         loads.add(replicated("replicated-200", 200));
         loads.add(replicated("replicated-2k", 2_000));
-        loads.addAll(quorum());
+        loads.addAll(oneBackend(Section.STANDALONE));
+        loads.addAll(oneBackend(Section.QUORUM));
+        loads.add(
+                oneBackend(
+                                Section.QUORUM,
+                                SummaryTable.KILL,
+                                "200/s, one node is killed",
+                                200,
+                                window)
+                        .withFigures());
         return loads;
     }
 
@@ -106,20 +113,20 @@ final class LoadCases {
     }
 
     /** In this order, so that memory at 200/s is measured after the highest rate. */
-    private List<LoadCase> quorum() {
+    private List<LoadCase> oneBackend(Section section) {
         return List.of(
-                quorum(QuorumTable.HIGHEST, "highest rate", 0, 10),
-                quorum(QuorumTable.SLOW, "200/s", 200, window),
-                quorum(QuorumTable.FAST, "2,000/s", 2_000, window),
-                quorum(QuorumTable.KILL, "200/s, one node is killed", 200, window).withFigures());
+                oneBackend(section, SummaryTable.HIGHEST, "highest rate", 0, 10),
+                oneBackend(section, SummaryTable.SLOW, "200/s", 200, window),
+                oneBackend(section, SummaryTable.FAST, "2,000/s", 2_000, window));
     }
 
-    private LoadCase quorum(String name, String title, int rate, int inFlight) {
+    private LoadCase oneBackend(
+            Section section, String suffix, String title, int rate, int inFlight) {
         int devices = quick ? 100 : 1_000;
         return LoadCase.timed(
-                name,
+                section.group() + suffix,
                 String.format(Locale.ROOT, "%,d devices, %s", devices, title),
-                Section.QUORUM,
+                section,
                 "fleet --unshared --threads 2 --payload 64 --reconnects 0 --connecting 32"
                         + " --window %s --devices %s --rate %s".formatted(inFlight, devices, rate));
     }

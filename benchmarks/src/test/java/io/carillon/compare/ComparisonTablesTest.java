@@ -112,6 +112,25 @@ final class ComparisonTablesTest {
     }
 
     @Test
+    void theSummaryHasStandaloneBrokersBesideClusters() {
+        addRate("standalone-max", "carillon", 300);
+        addRate("standalone-max", "mosquitto", 200);
+        addRate("quorum-max", "carillon", 100);
+
+        String table = new SummaryTable(results, LoadCases.all(new Options())).text();
+
+        assertEquals(
+                List.of("", "carillon, standalone", "mosquitto, standalone", "carillon"),
+                cells(table.lines().findFirst().orElseThrow()));
+        assertEquals(List.of("300", "200", "100"), cells(row(table, "highest")).subList(1, 4));
+    }
+
+    private void addRate(String load, String broker, double rate) {
+        RunReport report = new RunReport(Map.of("deliveredPerSecond", rate));
+        results.add(new Outcome(load, broker, 1, Optional.of(report), "", 0, 0));
+    }
+
+    @Test
     void aRowThatDoesNotFitIsRefused() {
         MarkdownTable table = new MarkdownTable(1, "a", "b");
 
