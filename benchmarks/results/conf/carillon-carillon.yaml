@@ -4,10 +4,10 @@ node:
 listeners:
   tcp:
     type: mqtt
-    bind: 127.0.0.1:19723
+    bind: 127.0.0.1:25475
   tls:
     type: mqtts
-    bind: 127.0.0.1:19724
+    bind: 127.0.0.1:25476
     tls:
       certificate: server.pem
       privateKey: server.key

@@ -7,76 +7,101 @@ import io.carillon.generated.GeneratedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Generates the README's tables from the published results. */
+/** Generates the README's table from the summary of the published comparison. */
 final class ReadmeFiguresTest {
-    private record Row(String scenario, String title) {}
+    /**
+     * @param title in the summary
+     * @param acknowledged where a message is when its PUBACK is sent
+     */
+    private record Column(String title, String heading, String acknowledged) {}
+
+    /**
+     * @param title the start of its title in the summary
+     */
+    private record Row(String title, String heading) {}
+
+    private static final List<Column> COLUMNS =
+            List.of(
+                    new Column("carillon, standalone", "Carillon, 1 node", "on disk"),
+                    new Column("mosquitto, standalone", "Mosquitto", "in memory"),
+                    new Column("carillon", "Carillon, 3 nodes", "on 2 disks"),
+                    new Column("rabbitmq-server", "RabbitMQ, 3 nodes", "on 2 disks"));
 
     private static final List<Row> ROWS =
             List.of(
-                    new Row("fleet-20k", "5,000 devices, heavy traffic"),
-                    new Row("fleet-2k: reconnect", "5,000 devices reconnecting"),
-                    new Row("pairs-q1", "20 pipelining pairs, QoS 1"),
-                    new Row("single-q1", "pairs without pipelining, QoS 1"),
-                    new Row("fan-out-q0", "fan-out 1 to 200, QoS 0"),
-                    new Row("offline-q1: queued", "queuing for offline sessions"),
-                    new Row("offline-q1: drained", "draining those queues"),
-                    new Row("offline-single: queued", "queuing one message at a time"));
+                    new Row("highest rate", "Most messages delivered per second"),
+                    new Row("200/s: PUBACK p50", "At 200/s: median PUBACK, ms"),
+                    new Row("200/s: PUBACK p99", "At 200/s: p99 PUBACK, ms"),
+                    new Row("200/s: CPU", "At 200/s: CPU per message, µs"),
+                    new Row("2,000/s: PUBACK p50", "At 2,000/s: median PUBACK, ms"),
+                    new Row("2,000/s: PUBACK p99", "At 2,000/s: p99 PUBACK, ms"),
+                    new Row("2,000/s: CPU", "At 2,000/s: CPU per message, µs"),
+                    new Row("200/s: resident memory", "Memory after the highest rate, MiB"),
+                    new Row("longest PUBACK wait", "Longest PUBACK wait after `kill -9`, s"));
 
     @Test
     void theReadmeQuotesThePublishedComparison() throws IOException {
         String page = Files.readString(Path.of("results/comparison.md")).replaceAll(" +", " ");
-        StringBuilder text =
-                new StringBuilder(
-                        """
-                        Carillon %s on %s, shared with the load generator. %s.
-
-                        | Workload | Carillon syncs to disk | Per second | Best peer | CPU µs each | Best peer |
-                        |---|---|--:|--:|--:|--:|
-                        """
-                                .formatted(
-                                        find("^\\| carillon \\| (.*?) \\|", page),
-                                        find("^Measured \\S+ (.*?),", page),
-                                        find(
-                                                "(One round|Medians and ranges of \\d+ rounds)",
-                                                page)));
-        for (Row row : ROWS) {
-            text.append("| " + row.title() + find("^\\| " + row.scenario() + "( \\|.*\n)", page));
-        }
+        String text = caption(page) + "\n\n" + table(find("^### Summary\n\n((\\|.*\n)+)", page));
 
         GeneratedFile readme = GeneratedFile.of(getClass(), "README.md");
         String old = Files.readString(readme.path());
         readme.assertText(old.replace(find("ReadmeFiguresTest.*\n(.+\n\n(\\|.*\n)+)", old), text));
     }
 
-    @Test
-    void theReadmeQuotesThePublishedLatencies() throws IOException {
-        Map<String, String> cells = new LinkedHashMap<>();
-        for (String line : Files.readAllLines(Path.of("results/latency.md"))) {
-            if (line.startsWith("| fleet")) {
-                String[] row = line.split(" *\\| *", -1);
-                long micros = Math.round(Double.parseDouble(row[4].replace(",", "")));
-                cells.merge(
-                        row[2],
-                        String.format(Locale.ROOT, " %s ms | %,d |", row[5], micros),
-                        (faster, slower) -> slower + faster);
-            }
+    private static String caption(String page) {
+        String brokers = find("^(\\| broker (.+\n)+)", page);
+        String peers =
+                Stream.of("Mosquitto", "RabbitMQ")
+                        .filter(name -> brokers.contains(name.toLowerCase(Locale.ROOT)))
+                        .map(name -> name + find("(?i)^\\| " + name + "\\S* \\|( \\S+)", brokers))
+                        .collect(Collectors.joining(" and "));
+        return "%s of Carillon %s beside %s, on %s."
+                .formatted(
+                        page.contains("One round") ? "A single run" : "Medians",
+                        find("^\\| carillon \\| (.*?) \\|", brokers),
+                        peers,
+                        find("^Measured \\S+ (.*?),", page));
+    }
+
+    private static String table(String summary) {
+        List<String> titles = cells(summary, "\\| carillon");
+        List<Column> columns = COLUMNS.stream().filter(c -> titles.contains(c.title)).toList();
+        StringBuilder text = new StringBuilder(line("", columns.stream().map(Column::heading)));
+        text.append("|---|").append("--:|".repeat(columns.size())).append('\n');
+        text.append(line("An acknowledged message is", columns.stream().map(Column::acknowledged)));
+        for (Row row : ROWS) {
+            List<String> cells = cells(summary, row.title);
+            text.append(
+                    line(
+                            row.heading,
+                            columns.stream().map(c -> inFull(cells.get(titles.indexOf(c.title))))));
         }
-        StringBuilder text =
-                new StringBuilder(
-                        "| Setup | Median PUBACK at 200/s | CPU µs each | At 2,000/s | CPU µs each |\n|---|--:|--:|--:|--:|\n");
-        cells.forEach((setup, figures) -> text.append("| " + setup + " |" + figures + "\n"));
-        GeneratedFile readme = GeneratedFile.of(getClass(), "README.md");
-        String old = Files.readString(readme.path());
-        String marker = "latency.md. -->\n";
-        readme.assertText(old.replace(marker + find(marker + "((\\|.*\n)+)", old), marker + text));
+        return text.toString();
+    }
+
+    /** Writes 2.21k as 2,210. */
+    private static String inFull(String figure) {
+        String scientific = figure.replace("k", "e3").replace("M", "e6");
+        return scientific.equals(figure)
+                ? figure
+                : String.format(Locale.ROOT, "%,.0f", Double.parseDouble(scientific));
+    }
+
+    private static List<String> cells(String table, String start) {
+        return List.of(find("^(\\| " + start + ".*)", table).split(" ?\\| ?"));
+    }
+
+    private static String line(String heading, Stream<String> cells) {
+        return cells.collect(Collectors.joining(" | ", "| " + heading + " | ", " |\n"));
     }
 
     @Test
