@@ -118,7 +118,12 @@ public record Mistake(String message, boolean certain) {
 
     private static Stream<Mistake> inRule(SinkConfig sink) {
         if (!sink.isRule()) {
-            return Stream.empty();
+            return sink.target()
+                    .templates()
+                    .flatMap(template -> template.fields().stream())
+                    .flatMap(field -> Stream.ofNullable(field.expression()))
+                    .distinct()
+                    .map(Mistake::notComputed);
         }
         List<Mistake> found = new ArrayList<>();
         long streams = sink.topics().stream().filter(each -> StreamFilter.of(each) != null).count();
@@ -140,6 +145,14 @@ public record Mistake(String message, boolean certain) {
                                         + " reads a member of that name; to compute, put spaces around the operator, or else write payload[\"NAME\"]")
                 .forEach(each -> found.add(new Mistake(each, false)));
         return found.stream();
+    }
+
+    private static Mistake notComputed(String field) {
+        return new Mistake(
+                Types.quote("${" + field + "}")
+                        + " reads a member of that name; to compute, write "
+                        + Types.quote("${(" + field + ")}"),
+                false);
     }
 
     private static boolean isMember(String field) {

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param epoch the unit of an epoch time that is converted to ISO 8601; null for no conversion.
  *     {@link Kind#TIME} is converted the other way
  * @param expression the source of {@link Kind#EXPRESSION}. Another kind has one if its text reads
- *     both ways, like {@code payload.a - 1}; a member of that very name then takes precedence
+ *     both ways, like {@code payload.a - 1}. Only a rule computes that, and only if there is no
+ *     member of that very name
  */
 public record Field(
         Kind kind, List<String> path, @Nullable TimeUnit epoch, @Nullable String expression) {

@@ -66,13 +66,19 @@ public record SinkConfig(
 
     /** Whether it needs the expression library. */
     public boolean hasExpressions() {
-        return !rule.isEmpty() || RuleConfig.expressionsIn(target).findAny().isPresent();
+        return !rule.isEmpty() || expressions().findAny().isPresent();
     }
 
     /** Whether its queue has to store the attributes of publishers. */
     public boolean readsAttributes() {
-        return Stream.concat(rule.expressions(), RuleConfig.expressionsIn(target))
-                .anyMatch(each -> ATTRIBUTES.matcher(each).find());
+        return expressions().anyMatch(each -> ATTRIBUTES.matcher(each).find());
+    }
+
+    /** Only a rule has any: in another sink, {@code ${payload.pm>10}} names a member. */
+    private Stream<String> expressions() {
+        return isRule()
+                ? Stream.concat(rule.expressions(), RuleConfig.expressionsIn(target))
+                : Stream.empty();
     }
 
     /**

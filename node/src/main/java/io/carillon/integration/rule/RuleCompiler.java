@@ -67,13 +67,9 @@ record RuleCompiler(SinkConfig sink, Problems problems) {
                     ? Optional.empty()
                     : Optional.of(expression(source, Stage.TEMPLATES, Kind.ANY));
         } catch (InvalidExpression e) {
-            // In a sink that an earlier release could run, this text names a JSON member, as it did
-            // in that release.
-            if (field.kind() == Field.Kind.EXPRESSION || sink.isRule()) {
-                report(
-                        sink.rule().templateKeys().getOrDefault(source, sink.target().kind()),
-                        "in " + Types.quote("${" + source + "}") + ", " + e.getMessage());
-            }
+            report(
+                    sink.rule().templateKeys().getOrDefault(source, sink.target().kind()),
+                    "in " + Types.quote("${" + source + "}") + ", " + e.getMessage());
             return Optional.empty();
         }
     }

@@ -74,10 +74,7 @@ final class SinkPump {
         this.deadLetters = new DeadLetters(sink);
         this.backOff = new BackOff(sink.config().retryMillisMax(), sink.runtime().random());
         this.session = wanted;
-        this.rule =
-                sink.config().isRule() || sink.config().hasExpressions()
-                        ? new RuleBacklog(sink, backlog)
-                        : null;
+        this.rule = sink.config().isRule() ? new RuleBacklog(sink, backlog) : null;
         this.writer =
                 new BatchWriter(
                         rule == null ? backlog : rule,

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.config.Mistake;
 import io.carillon.config.sink.HttpConfig;
 import io.carillon.config.sink.Template;
 import io.carillon.integration.sink.api.RecordRefused;
@@ -92,6 +93,27 @@ final class SinkRuleTest {
         SinkMessage output = sink.rule().apply(TestRules.message(NAMES)).outputs().getFirst();
         assertEquals("7", Templates.body(Template.of(body), output));
         assertTrue(mistake("publish.payload", body).contains("unknown variable 'ms'"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"payload.a>1", "payload.a - 1", "payload.s - 1", "payload.a/100"})
+    void onlyARuleComputesAFieldThatCouldNameAMember(String field) throws Exception {
+        String body = "[${" + field + "}]";
+        TestRules sink = TestRules.of("http.url", "http://localhost/", "http.body", body);
+        SinkMessage input = TestRules.message("{\"a\": 5, \"s\": \"north\"}");
+        assertEquals(
+                "[null]",
+                Templates.body(Template.of(body), sink.rule().apply(input).outputs().getFirst()));
+        assertTrue(Mistake.in(sink.sink()).getFirst().message().contains("${(" + field + ")}"));
+    }
+
+    @Test
+    void parenthesesMakeASinkCompute() throws Exception {
+        String body = "[${(payload.a * 1.8 + 32)}]";
+        TestRules sink = TestRules.of("http.url", "http://localhost/", "http.body", body);
+        SinkMessage output = sink.rule().apply(TestRules.message(NAMES)).outputs().getFirst();
+        assertEquals("[41]", Templates.body(Template.of(body), output));
+        assertEquals(List.of(), Mistake.in(sink.sink()));
     }
 
     @Test

@@ -92,6 +92,22 @@ final class EmqxWebhookTest {
     }
 
     @Test
+    void aComparisonThatCouldNameAMemberIsComputed() throws Exception {
+        try (WebService service = new WebService();
+                ImportedRules node =
+                        new ImportedRules(
+                                folder,
+                                """
+                        bridges.webhook.w { url = "%s", body = "{\\"f\\": ${f}}" }
+                        rule_engine.rules.r { sql = "SELECT is_null_var(payload.c) AS f FROM \\"in/#\\"", actions = ["webhook:w"] }
+                        """
+                                        .formatted(service.url()))) {
+            node.publish("in/1", "{'c':5}");
+            assertEquals("{\"f\": false}", service.taken(1).getFirst().body());
+        }
+    }
+
+    @Test
     void aBridgeWithALocalTopicNeedsNoRule() throws Exception {
         try (WebService service = new WebService();
                 ImportedRules node =

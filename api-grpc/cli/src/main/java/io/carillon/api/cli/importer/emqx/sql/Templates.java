@@ -21,6 +21,10 @@ import java.util.stream.Collectors;
 public record Templates(Struct output, Set<String> differences) {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(?:[\\w.]*+|\\$)}");
 
+    /** An operation that a sink without rule keys would read as the name of a member. */
+    private static final Pattern BEGINS_WITH_MEMBER =
+            Pattern.compile("(?:payload|property)(?:\\.\\w++|\\[[^]]*+])++ ");
+
     /** The texts at the even positions, and the placeholders between them. */
     public static String[] split(String template) {
         return PLACEHOLDER.splitWithDelimiters(template, -1);
@@ -208,6 +212,9 @@ public record Templates(Struct output, Set<String> differences) {
     }
 
     private static String field(String code) {
+        if (BEGINS_WITH_MEMBER.matcher(code).lookingAt()) {
+            return "${(" + code + ")}";
+        }
         return "${"
                 + (code.equals(Code.PAYLOAD.text())
                         ? "payload"
