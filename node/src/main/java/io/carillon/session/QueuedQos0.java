@@ -23,6 +23,11 @@ final class QueuedQos0 {
         return true;
     }
 
+    /** Whether one more message still comes on top of the limits; see {@link #reaches}. */
+    boolean hasRoom(int size, QueueLimits limits) {
+        return messages < limits.messagesMax() && bytes + size <= limits.bytesMax();
+    }
+
     void add(int size) {
         messages++;
         bytes += size;

@@ -211,6 +211,24 @@ class StatusOrderTest {
         assertEquals(99, worker.numbers.stream().filter(it -> it >= JOB).count());
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, reject-new", "false, drop-oldest", "true, reject-new", "true, drop-oldest"})
+    void moreQos0WillsThanTheLimitTakeNoPlaceOfAJob(boolean clean, String policy) {
+        start(Map.of("mqtt.queue.maxMessages", "30", "mqtt.queue.policy", policy));
+        ScriptedDevice worker = stalledDashboard(clean);
+        jobs(2).publish("state", AT_LEAST_ONCE, true, 4, ONLINE);
+        for (int i = 0; i < 50; i++) {
+            ScriptedDevice device = device(AT_MOST_ONCE);
+            bed.step(100);
+            device.socket.close();
+            bed.step(100);
+        }
+        bed.step(2_000);
+        jobs(27);
+        drain(worker);
+        assertEquals(29, worker.numbers.stream().filter(it -> it >= JOB).count());
+    }
+
     @Test
     void theFirstDelayedMessageOfAShardIsNotTakenForAWill() {
         start(Map.of("delayed.enabled", "true"));

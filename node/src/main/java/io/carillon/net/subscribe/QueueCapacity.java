@@ -43,6 +43,11 @@ record QueueCapacity(TransientSession session, QueueMemory memory, long shareByt
         return session.admitsQos0(shareBytes / 2) && !isFullFor(message);
     }
 
+    /** Like {@link #acceptsQos0}, with a larger allowance, since no replay repeats a will. */
+    boolean acceptsQos0Will(Message message) {
+        return session.admitsWill(message.bytes()) && !isFullFor(message);
+    }
+
     /** Whether a departed member's message fits, leaving half of the queue for new messages. */
     boolean acceptsHandover(Message message) {
         return !isMemoryFull()
