@@ -250,10 +250,13 @@ public final class Fleet implements AutoCloseable {
     /** Polls the progress on the loop until it reaches the goal. */
     private void await(int goal, IntSupplier progress, Supplier<String> obstacle)
             throws InterruptedException {
-        int best = -1;
+        int worst = goal;
+        int best = goal;
         long bestNanos = System.nanoTime();
         for (int now = call(progress::getAsInt); now < goal; now = call(progress::getAsInt)) {
-            if (now > best) {
+            // Devices notice a kill one by one, so progress counts from the lowest value.
+            if (now < worst || now > best) {
+                worst = Math.min(worst, now);
                 best = now;
                 bestNanos = System.nanoTime();
             } else if (System.nanoTime() - bestNanos > patience.toNanos()) {
