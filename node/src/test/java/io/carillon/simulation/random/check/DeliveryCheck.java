@@ -187,7 +187,7 @@ public final class DeliveryCheck {
             if (judged.test(message)) {
                 oweOrder(message)
                         .degradesIf(
-                                isExpendable(delivery)
+                                (isExpendable(delivery) || isResentWith(delivery, later))
                                         && run.faultPeriods.touch(delivery.at, delivery.at),
                                 Degradation.QOS0_OVERTAKEN)
                         .require(later.equals(message), receiver, "got", later, "before", message);
@@ -204,6 +204,18 @@ public final class DeliveryCheck {
                         || message.transmissions > 1
                                 && inbox.of(message).stream()
                                         .anyMatch(each -> each.qos.acknowledged()));
+    }
+
+    /**
+     * Whether the first QoS 0 copy was lost, and a new leader got both unacknowledged messages
+     * again, in order.
+     */
+    private boolean isResentWith(Delivery delivery, Published later) {
+        return !delivery.message.retain
+                && !delivery.qos.acknowledged()
+                && inbox.arrivalOf(later) < later.acknowledgedAt
+                && inbox.all().lastIndexOf(inbox.of(later).getLast())
+                        > inbox.all().indexOf(delivery);
     }
 
     private Findings.Claim oweOrder(Published message) {
