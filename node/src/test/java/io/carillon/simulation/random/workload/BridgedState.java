@@ -9,6 +9,7 @@ import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Clients;
 import io.carillon.simulation.random.client.Connection;
 import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.Degradation;
 import io.carillon.simulation.random.history.Findings;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RunContext;
@@ -36,6 +37,8 @@ final class BridgedState {
      * bridge.
      */
     private static final int ROUTED_MILLIS = 15_000;
+
+    private static final long OUTAGE_NOTICED_MILLIS = 10_000;
 
     private record Write(Published message, boolean atSite) {}
 
@@ -112,18 +115,35 @@ final class BridgedState {
                     Published distant = identify(there.get(topic));
                     // After a restart, the bridge cannot tell this deletion from a hidden topic.
                     boolean kept = topic.contains("/both/") && distant == null && isOwn(local);
-                    if (!Objects.equals(local, distant) && !kept && !wasInterrupted(topic)) {
-                        findings.report(
-                                Check.P6_RETAINED,
-                                topic
-                                        + " is "
-                                        + local
-                                        + " here, but "
-                                        + distant
-                                        + " behind the bridge, after",
-                                write.message());
+                    if (Objects.equals(local, distant) || kept || wasInterrupted(topic)) {
+                        return;
+                    }
+                    Object[] text = {
+                        topic,
+                        "is",
+                        local,
+                        "here, but",
+                        distant,
+                        "behind the bridge, after",
+                        write.message()
+                    };
+                    if (wasLostHere(write, distant)) {
+                        findings.degrade(Degradation.QOS0_LOST, Check.P6_RETAINED, text);
+                    } else {
+                        findings.report(Check.P6_RETAINED, text);
                     }
                 });
+    }
+
+    /** Whether the bridge forwarded a QoS 0 write that a shard without quorum did not store. */
+    private boolean wasLostHere(Write write, @Nullable Published distant) {
+        Published message = write.message();
+        Long outage = run.shardOutages.floor(message.sentAt + OUTAGE_NOTICED_MILLIS);
+        return write.atSite()
+                && !message.qos.acknowledged()
+                && Objects.equals(distant, message.payloadBytes == 0 ? null : message)
+                && outage != null
+                && run.timeline.afterCalm(outage, 0) > message.sentAt;
     }
 
     private @Nullable Published identify(@Nullable Message message) {
