@@ -143,11 +143,11 @@ final class QueueWorker {
         }
     }
 
-    private void startTimer() {
+    /** Times the oldest job if no single leader knows all of them. */
+    void startTimer() {
         boolean replaced = successor != null && hasLeft();
         if (!timing
-                && !replaced
-                && queue.isPartitioned()
+                && (queue.isPartitioned() ? !replaced : links.getFirst().hasOrphans())
                 && !open.isEmpty()
                 && !connection.isClosed()) {
             timing = true;

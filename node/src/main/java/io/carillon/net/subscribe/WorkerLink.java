@@ -29,7 +29,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,7 +71,6 @@ final class WorkerLink implements ClientChannel {
     private long attachment;
     private long unconfirmedBytes;
     private @Nullable PermissionWatch watch;
-    private boolean watchingOrphans;
     private boolean skipLogged;
     private boolean draining;
     private boolean left;
@@ -84,7 +82,6 @@ final class WorkerLink implements ClientChannel {
         private @Nullable Message message;
         private boolean held;
         private long sentMillis;
-        private long busyMillis;
 
         Job(Publish packet) {
             this.packetId = packet.packetId();
@@ -281,32 +278,8 @@ final class WorkerLink implements ClientChannel {
         report(Kind.PERMISSIONS_CHANGED, 0);
     }
 
-    private void watchOrphans() {
-        // With partitions, the oldest orphan may wait behind other jobs; the worker times them all.
-        if (!worker.isPartitioned()
-                && !watchingOrphans
-                && !orphans.isEmpty()
-                && !connection.isClosed()) {
-            watchingOrphans = true;
-            Job oldest = orphans.getFirst();
-            var _ =
-                    connection
-                            .deliveryLoop()
-                            .loop()
-                            .schedule(() -> age(oldest), 1, TimeUnit.SECONDS);
-        }
-    }
-
-    private void age(Job orphan) {
-        watchingOrphans = false;
-        orphan.busyMillis += 1_000;
-        if (orphans.contains(orphan) && orphan.busyMillis >= config().ackTimeoutMillis()) {
-            connection.close(
-                    ReasonCode.QUOTA_EXCEEDED,
-                    "no acknowledgement within the ackTimeout of work queue " + config.name());
-        } else {
-            watchOrphans();
-        }
+    boolean hasOrphans() {
+        return !orphans.isEmpty();
     }
 
     /** Takes no new jobs, and leaves once the open ones are acknowledged. */
@@ -447,7 +420,7 @@ final class WorkerLink implements ClientChannel {
                     returnUnsent();
                     gate.clear();
                     orphans.addAll(open);
-                    watchOrphans();
+                    worker.startTimer();
                     open.clear();
                     reports.clear();
                     broker.sessions().leaderChangeSeen(workerId, attachment);

@@ -59,6 +59,25 @@ class WorkerScalingTest {
         assertEquals(20, worker.received.size());
     }
 
+    @Test
+    void afterALeaderChangeAJobIsNotTimedWhileThoseOfAFormerSubscriptionRun() {
+        bench.inflight = 12;
+        bench.timeoutMillis = 3_000;
+        bench.start(true);
+        bench.publish(8, 8, 100);
+        SimWorker worker = bench.worker().taking(1_000);
+        bench.await(() -> worker.open.size() == 8);
+        worker.resubscribe();
+        bench.run(200);
+        bench.publish(2, 2, 100);
+        bench.await(() -> worker.received.size() == 10);
+
+        bench.transferLeader();
+        bench.run(12_000);
+
+        assertNull(worker.disconnect);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void aWorkerThatPausesDuringALeaderChangeKeepsOneWindowAndItsTimeout(int partitions) {
