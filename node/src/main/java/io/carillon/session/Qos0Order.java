@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 final class Qos0Order {
     private static final int KEYS_MAX = 256;
 
+    /** What an offline session keeps: the clients and topics of 32 wills, in about 4 KB. */
+    private static final int FEW_KEYS_MAX = 64;
+
     private long lastStatus = -1;
 
     /** The position of the last will or QoS 0 message. */
@@ -52,6 +55,10 @@ final class Qos0Order {
         }
     }
 
+    boolean hasManyKeys() {
+        return byKey != null && byKey.size() > FEW_KEYS_MAX;
+    }
+
     void forgetKeys() {
         byKey = null;
         lastUnknown = lastBlocker;
@@ -60,7 +67,7 @@ final class Qos0Order {
     /** Whether a message has to follow those from {@code unsentSeq} on. */
     boolean blocks(long unsentSeq, MessageKind kind, @Nullable String publisher, Topic topic) {
         if (!hasBlocker(unsentSeq)) {
-            byKey = null;
+            forgetKeys();
         }
         return (kind.isStatus() && lastStatus >= unsentSeq)
                 || lastUnknown >= unsentSeq

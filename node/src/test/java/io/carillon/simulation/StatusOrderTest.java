@@ -136,6 +136,37 @@ class StatusOrderTest {
         assertEquals(List.of(JOB, STOP, 2, 3, 4), worker.numbers);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 40})
+    void aFewWillsFromAnAbsenceBlockOnlyTheirClientsAndTopics(int furtherWills) {
+        start(Absence.RECONNECT);
+        ScriptedDevice before = stalledDashboard(false);
+        ScriptedDevice producer = jobs(1);
+        before.socket.close();
+        bed.step(500);
+        device(AT_LEAST_ONCE);
+        ScriptedDevice device = device(AT_LEAST_ONCE);
+        bed.step(500);
+        for (int i = 0; i < furtherWills; i++) {
+            Will will =
+                    new Will(
+                            Message.of(Topic.of("w" + i), new byte[4]), AT_LEAST_ONCE, true, 0, -1);
+            ScriptedDevice other =
+                    new ScriptedDevice(
+                            bed.world(), bed.machine(deviceNode), "d" + i, true, 0, 10, will);
+            bed.step(100);
+            other.socket.close();
+        }
+        producer.publish("jobs", AT_LEAST_ONCE, false, 4, JOB + 1);
+        ScriptedDevice worker = returnAfter(Absence.RECONNECT, before);
+        device.publish("telemetry", AT_MOST_ONCE, false, 4, 6);
+        producer.publish("stop", AT_MOST_ONCE, false, 4, STOP);
+        bed.step(500);
+        assertEquals(furtherWills == 0 ? List.of(JOB, STOP) : List.of(JOB), worker.numbers);
+        drain(worker);
+        assertTrue(worker.numbers.indexOf(6) > worker.numbers.lastIndexOf(OFFLINE));
+    }
+
     @Test
     void aStopCommandPassesJobsAfterATakeover() {
         start(Map.of());
