@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -120,6 +121,23 @@ class PublishGateTest {
                     publishGate.setLease(lease);
                 });
         loop.runUntilIdle();
+    }
+
+    @Test
+    void aFleetsHeldMessagesAreRoutedInOrderBySeveralTasks() {
+        List<String> sent = IntStream.range(0, 10_000).mapToObj(Integer::toString).toList();
+        sent.forEach(each -> publish(each, QoS.AT_LEAST_ONCE));
+
+        hold();
+        assertEquals(4_096, handedOut.size());
+
+        publish("late", QoS.AT_LEAST_ONCE);
+        for (int task = 0; task < 2; task++) {
+            clock.advanceMillis(1);
+            loop.runUntilIdle();
+        }
+        assertEquals(sent, handedOut.subList(0, 10_000));
+        assertEquals(List.of("late"), handedOut.subList(10_000, handedOut.size()));
     }
 
     @Test

@@ -39,8 +39,8 @@ public final class PublishGate implements ShardRouter, MessageRouter {
     private static final int OVERHEAD_BYTES = 256;
 
     /**
-     * Publishers pause above this many held publications. One task routes them all, and it must be
-     * short enough not to lose the lease again.
+     * Publishers pause above this many held publications. It is also the most that one task routes,
+     * because a long task would lose the lease again.
      */
     private static final int CONGESTED_MESSAGES = 4_096;
 
@@ -58,6 +58,7 @@ public final class PublishGate implements ShardRouter, MessageRouter {
     // On the loop.
     private final Queue<Held> waiting = new ArrayDeque<>();
     private final AtomicLong waitingBytes = new AtomicLong();
+    private boolean releaseScheduled;
 
     private record Held(Runnable task, Receipt receipt, int bytes, @Nullable String willOf) {}
 
@@ -79,7 +80,12 @@ public final class PublishGate implements ShardRouter, MessageRouter {
     /** The lease may have been regained. On the cluster loop. */
     public void releaseHeld() {
         loop.assertInside();
-        while (!waiting.isEmpty() && isHeld()) {
+        for (int routed = 0; !releaseScheduled && !waiting.isEmpty() && isHeld(); routed++) {
+            // A publisher pauses only after a message, so a fleet can leave one per device here.
+            if (routed == CONGESTED_MESSAGES) {
+                releaseLater();
+                return;
+            }
             Held first = waiting.remove();
             waitingBytes.addAndGet(-first.bytes());
             // If its receipt is no longer current, another leader or a newer connection may have
@@ -87,6 +93,16 @@ public final class PublishGate implements ShardRouter, MessageRouter {
             boolean stands = first.receipt().isCurrent();
             pass(first, stands ? first.task() : () -> first.receipt().done(NOT_LEADER));
         }
+    }
+
+    private void releaseLater() {
+        releaseScheduled = true;
+        loop.schedule(
+                1,
+                () -> {
+                    releaseScheduled = false;
+                    releaseHeld();
+                });
     }
 
     @Override
