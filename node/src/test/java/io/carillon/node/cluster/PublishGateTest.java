@@ -163,6 +163,8 @@ class PublishGateTest {
         assertEquals(Cause.LEASE, publishGate.congestion());
         assertEquals(List.of(), answered);
         hold();
+        clock.advanceMillis(1);
+        loop.runUntilIdle();
         assertNull(publishGate.congestion());
         assertEquals(5_000, handedOut.size());
     }
