@@ -64,6 +64,10 @@ final class Nodes implements AutoCloseable {
         for (Part part : archive.parts()) {
             settings.addAll(part.settings(folder));
         }
+        if (release.compareTo(Release.FIFTH) >= 0) {
+            // The archives are older than the default. Earlier releases lack the key.
+            settings.add("acl.withholdTimeout=3650d");
+        }
         List<Host> hosts = Loopback.hosts(archive.nodes());
         this.cluster = new Cluster(folder, hosts, settings);
     }
