@@ -181,6 +181,29 @@ class RaftLogTest {
     }
 
     @Test
+    void aDeadFollowersBacklogIsNotSentAgainUntilItReturns() {
+        TestGroup.Node leader = trio.leader();
+        TestGroup.Node dead = trio.other(leader);
+        trio.pass(1_000);
+        dead.up = false;
+        String padding = "x".repeat(1_000);
+        for (int i = 0; i < 500; i++) {
+            leader.append(i + padding);
+            trio.pass(5);
+        }
+        trio.pass(2_000);
+
+        int before = leader.bytesOut;
+        trio.pass(10_000);
+        int sent = leader.bytesOut - before;
+        assertTrue(sent < 100_000, sent + " bytes in 10 s");
+
+        dead.restart();
+        trio.pass(2_000);
+        assertTrue(dead.has(499 + padding));
+    }
+
+    @Test
     void anOldEpochIsRefused() {
         TestGroup.Node leader = trio.leader();
         Epoch now = leader.epoch;

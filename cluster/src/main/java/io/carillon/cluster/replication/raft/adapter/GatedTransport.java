@@ -96,14 +96,17 @@ public final class GatedTransport implements Transport {
         if (isNewsOnly(message) && !heartbeat.getAsBoolean()) {
             return;
         }
-        if (message instanceof AppendEntriesRequest request && resends.isTooSoon(to, request)) {
+        if (message instanceof AppendEntriesRequest request) {
+            AppendEntriesRequest limited = resends.limit(to, request);
+            if (limited != null) {
+                outbox.add(to, new ReplicaMessage.Raft(limited, 0));
+            }
             return;
         }
         long hint = message instanceof AppendEntriesFailureResponse ? lastLogIndex.getAsLong() : 0;
         ReplicaMessage.Raft sent = new ReplicaMessage.Raft(message, hint);
         boolean promises =
-                !(message instanceof AppendEntriesRequest)
-                        && !(message instanceof InstallSnapshotRequest)
+                !(message instanceof InstallSnapshotRequest)
                         && !(message instanceof TriggerLeaderElectionRequest);
         if (promises && holdsBack) {
             boolean mayWait = isSignOfLife(message);

@@ -166,7 +166,7 @@ public record ReplicaParts<R>(
                         gate,
                         () -> Objects.requireNonNull(made[0]).lastIndex(),
                         executor::isHeartbeat,
-                        new EarlyResends(clock),
+                        new EarlyResends(clock, messages),
                         catchUp::replace,
                         electionTimer,
                         generation.number() == 1,
