@@ -330,7 +330,10 @@ public final class Retained implements Workload {
                                 || !run.health.shardOf(mirror.id).isCalm(from, correctedBy));
     }
 
-    /** Whether a replay stopped waiting (2.5 s) for the write. Only clean sessions get it later. */
+    /**
+     * Whether a replay stopped waiting (2.5 s) for the write. Only clean sessions get it later. A
+     * replay also runs if its connection ended before the SUBACK.
+     */
     private static boolean mayMissSlowWrite(Client mirror, Published write) {
         return mirror.options.isPersistent()
                 && mirror.connections.stream()
@@ -339,8 +342,9 @@ public final class Retained implements Workload {
                                 request ->
                                         request.type.equals("Subscribe")
                                                 && request.sentAt < write.acknowledgedAt
-                                                && request.answeredAt > write.sentAt + 2_500
-                                                && request.answeredAt != NEVER
+                                                && (request.answeredAt == NEVER
+                                                        ? request.sentAt > write.sentAt
+                                                        : request.answeredAt > write.sentAt + 2_500)
                                                 && write.acknowledgedAt > write.sentAt + 2_500);
     }
 
