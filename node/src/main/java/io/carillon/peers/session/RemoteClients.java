@@ -30,6 +30,7 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,9 @@ import org.jspecify.annotations.Nullable;
 final class RemoteClients {
     private static final long RETRY_MILLIS = 200;
     private static final long DETACH_MILLIS_MAX = 60_000;
+
+    /** The lost connections that one task examines. */
+    static final int SLICE_LOST = 512;
 
     private final Peers peers;
     private final Shards shards;
@@ -209,10 +213,8 @@ final class RemoteClients {
         if (lost == null) {
             return List.of();
         }
-        for (RemoteClientChannel channel : lost.values()) {
-            channel.gone = true;
-            broken.remove(channel);
-        }
+        lost.values().forEach(channel -> channel.gone = true);
+        broken.removeIf(channel -> channel.node().equals(node));
         return lost.values();
     }
 
@@ -230,16 +232,20 @@ final class RemoteClients {
                 unconfirmed.add(AttachmentKey.of(channel));
             }
         }
-        endUnconfirmed(lost, rejoined);
+        endUnconfirmed(lost.iterator(), new ArrayList<>(), rejoined);
     }
 
     /**
      * Ends the lost connections that were not announced again. For a node that has rejoined it
      * waits for all announcements, because that node may have kept its lease and still serve them.
+     * Works in slices, because this loop also carries the heartbeats of Raft and the lease.
      */
-    private void endUnconfirmed(Collection<RemoteClientChannel> lost, LongPredicate rejoined) {
-        List<RemoteClientChannel> waiting = new ArrayList<>();
-        for (RemoteClientChannel channel : lost) {
+    private void endUnconfirmed(
+            Iterator<RemoteClientChannel> lost,
+            List<RemoteClientChannel> waiting,
+            LongPredicate rejoined) {
+        for (int i = 0; i < SLICE_LOST && lost.hasNext(); i++) {
+            RemoteClientChannel channel = lost.next();
             AttachmentKey key = AttachmentKey.of(channel);
             if (!unconfirmed.contains(key)) {
                 continue;
@@ -253,8 +259,12 @@ final class RemoteClients {
                 vanished.add(key);
             }
         }
-        if (!waiting.isEmpty()) {
-            loop.schedule(RETRY_MILLIS, () -> endUnconfirmed(waiting, rejoined));
+        if (lost.hasNext()) {
+            loop.executeYielding(() -> endUnconfirmed(lost, waiting, rejoined));
+        } else if (!waiting.isEmpty()) {
+            loop.schedule(
+                    RETRY_MILLIS,
+                    () -> endUnconfirmed(waiting.iterator(), new ArrayList<>(), rejoined));
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.SequencedSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ends the connections of departed nodes a few at a time, so that their wills don't delay the
@@ -23,6 +24,20 @@ final class VanishedConnections {
     record AttachmentKey(String clientId, long attachment) {
         static AttachmentKey of(RemoteClientChannel channel) {
             return new AttachmentKey(channel.clientId(), channel.attachment);
+        }
+
+        // The generated methods are slow until compiled, and a failover calls them for a whole
+        // fleet.
+        @Override
+        public int hashCode() {
+            return clientId.hashCode();
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof AttachmentKey key
+                    && attachment == key.attachment
+                    && clientId.equals(key.clientId);
         }
     }
 

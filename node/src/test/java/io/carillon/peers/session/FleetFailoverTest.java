@@ -68,6 +68,18 @@ class FleetFailoverTest {
     }
 
     @Test
+    void moreLostConnectionsThanOneTaskExaminesAllEnd() {
+        int count = 3 * RemoteClients.SLICE_LOST + 1;
+        connect(count);
+        cluster.run();
+        cluster.kill(edge);
+        cluster.run();
+
+        assertEquals(count, leader.metrics.wills.sum());
+        assertEquals(0, leader.metrics.sessionsOnline.get());
+    }
+
+    @Test
     void theWillsOfAMassDisconnectArePacedToo() {
         List<TestConnection> fleet = connect(DEVICES);
         cluster.run();
