@@ -8,7 +8,10 @@ resources:
   limits: {memory: 16Gi}
 persistence: {size: 200Gi}
 antiAffinity: hard
+# This and the two timeouts below follow docs/production.md#sizing for 300,000 connections per node.
+shutdownTimeoutSeconds: 330
 config:
+  cluster: {drainTimeout: 80s, failureTimeout: 10s}
   # Leaves room for the clients of two failed nodes.
   mqtt: {maxConnections: 650000}
   storage: {blockCache: 256MiB}

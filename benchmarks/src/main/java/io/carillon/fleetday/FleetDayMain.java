@@ -46,8 +46,8 @@ public final class FleetDayMain implements Callable<Integer> {
     /** The pace at which the manual lets a stopping node disconnect its clients. */
     private static final int DEVICES_PER_SHUTDOWN_SECOND = 1_000;
 
-    /** From here on a node has a heap of several GB, for which the manual raises a timeout. */
-    private static final int LARGE_HEAP_DEVICES = 250_000;
+    /** Above this many devices per node, the manual raises the failure timeout. */
+    private static final int DEFAULT_TIMEOUT_DEVICES_MAX = 100_000;
 
     @Option(names = "--devices", paramLabel = "N", description = "the size of the fleet")
     private int devices = 100_000;
@@ -169,7 +169,7 @@ public final class FleetDayMain implements Callable<Integer> {
             int seconds = devicesPerNodeMax() / DEVICES_PER_SHUTDOWN_SECOND;
             all.add("node.shutdownTimeout=" + (30 + seconds) + "s");
             all.add("cluster.drainTimeout=" + (20 + seconds / 5) + "s");
-            if (devicesPerNodeMax() >= LARGE_HEAP_DEVICES) {
+            if (devicesPerNodeMax() > DEFAULT_TIMEOUT_DEVICES_MAX) {
                 all.add("cluster.failureTimeout=10s");
             }
         }
