@@ -58,32 +58,6 @@ public record MemberCard(
         atLeastOne("the expected size of the cluster", size);
     }
 
-    /** Creates the card of a node whose zone, if any, comes from its configuration. */
-    public MemberCard(
-            NodeId node,
-            Incarnation incarnation,
-            HostPort peer,
-            Release release,
-            int shards,
-            int size,
-            String zone,
-            Map<String, String> settings,
-            int featureLevel) {
-        this(
-                node,
-                incarnation,
-                peer,
-                release,
-                shards,
-                size,
-                zone,
-                false,
-                settings,
-                featureLevel,
-                false,
-                0);
-    }
-
     Map<String, String> attributes() {
         Map<String, String> attributes = new LinkedHashMap<>();
         attributes.put(NODE, node.name());

@@ -28,8 +28,11 @@ final class Cards {
                 SHARDS,
                 size,
                 "zone-" + number,
+                false,
                 Map.of(),
-                1);
+                1,
+                false,
+                0);
     }
 
     static MemberCard onDisk(MemberCard card, int disk) {
@@ -41,8 +44,11 @@ final class Cards {
                 card.shards(),
                 card.size(),
                 card.zone(),
+                false,
                 Map.of(),
-                1);
+                1,
+                false,
+                0);
     }
 
     static MemberCard withShards(MemberCard card, int shards) {
@@ -54,8 +60,11 @@ final class Cards {
                 shards,
                 card.size(),
                 card.zone(),
+                false,
                 Map.of(),
-                1);
+                1,
+                false,
+                0);
     }
 
     static MemberCard ofRelease(MemberCard card, String release) {
@@ -67,8 +76,11 @@ final class Cards {
                 card.shards(),
                 card.size(),
                 card.zone(),
+                false,
                 Map.of(),
-                1);
+                1,
+                false,
+                0);
     }
 
     static MemberCard at(MemberCard card, int port) {
@@ -80,7 +92,10 @@ final class Cards {
                 card.shards(),
                 card.size(),
                 card.zone(),
+                false,
                 Map.of(),
-                1);
+                1,
+                false,
+                0);
     }
 }

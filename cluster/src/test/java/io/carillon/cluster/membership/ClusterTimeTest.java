@@ -44,8 +44,11 @@ final class ClusterTimeTest {
                 16,
                 3,
                 "",
+                false,
                 Map.of(),
-                1);
+                1,
+                false,
+                0);
     }
 
     private static NodeId node(int number) {

@@ -58,7 +58,10 @@ class CommonSettingsTest {
                 card.shards(),
                 card.size(),
                 card.zone(),
+                false,
                 settings,
-                1);
+                1,
+                false,
+                0);
     }
 }

@@ -84,8 +84,11 @@ class MemberFuzzTest {
                         16,
                         3,
                         "z",
+                        false,
                         Map.of("mqtt.maxQos", "2"),
-                        1);
+                        1,
+                        false,
+                        0);
         String lines =
                 card.attributes().entrySet().stream()
                         .map(each -> each.getKey() + "=" + each.getValue())

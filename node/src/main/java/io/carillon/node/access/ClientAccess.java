@@ -342,12 +342,7 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
         return sources;
     }
 
-    /** Drops all cached answers of services and databases, and rechecks connected clients. */
-    public void invalidateCaches() {
-        invalidateCaches(null);
-    }
-
-    /** Drops the cached answers about one user, or about all if it is null. */
+    /** Drops the cached answers about one user, or all if it is null, and rechecks the clients. */
     public void invalidateCaches(@Nullable String user) {
         sources.invalidate(user);
         stored.requestReview();

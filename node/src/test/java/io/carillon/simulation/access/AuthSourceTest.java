@@ -131,7 +131,7 @@ final class AuthSourceTest {
 
     private void invalidate() {
         IntStream.range(0, bench.nodes.size())
-                .forEach(node -> bench.nodes.node(node).access().invalidateCaches());
+                .forEach(node -> bench.nodes.node(node).access().invalidateCaches(null));
         bench.run(4_000);
     }
 }

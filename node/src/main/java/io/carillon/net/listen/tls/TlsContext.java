@@ -76,10 +76,6 @@ public final class TlsContext implements AutoCloseable {
         }
     }
 
-    static String engine() {
-        return OpenSsl.isAvailable() ? OpenSsl.versionString() : "the JDK's TLS";
-    }
-
     SslHandler newHandler(ByteBufAllocator allocator, RecordLimit asked) {
         RecordLimit limit = config.smallRecords() ? asked : RecordLimit.NONE;
         SslHandler handler = (limit.fragmentLength() ? fragmenting : context).newHandler(allocator);

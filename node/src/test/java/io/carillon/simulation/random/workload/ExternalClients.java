@@ -65,7 +65,7 @@ public final class ExternalClients implements Workload {
                 () ->
                         run.nodes.stream()
                                 .filter(SimNode::isUp)
-                                .forEach(node -> node.core().access().invalidateCaches()));
+                                .forEach(node -> node.core().access().invalidateCaches(null)));
         run.every(
                 500, () -> service.health = run.active ? service.health : SimAuthService.Health.UP);
     }
