@@ -330,10 +330,7 @@ public final class Retained implements Workload {
                                 || !run.health.shardOf(mirror.id).isCalm(from, correctedBy));
     }
 
-    /**
-     * Whether a replay stopped waiting (2.5 s) for the write. Only clean sessions get it later. A
-     * replay also runs if its connection ended before the SUBACK.
-     */
+    /** Whether a replay stopped waiting (2.5 s) for the write. Only clean sessions get it later. */
     private static boolean mayMissSlowWrite(Client mirror, Published write) {
         return mirror.options.isPersistent()
                 && mirror.connections.stream()
@@ -342,9 +339,8 @@ public final class Retained implements Workload {
                                 request ->
                                         request.type.equals("Subscribe")
                                                 && request.sentAt < write.acknowledgedAt
-                                                && (request.answeredAt == NEVER
-                                                        ? request.sentAt > write.sentAt
-                                                        : request.answeredAt > write.sentAt + 2_500)
+                                                && request.answeredAt > write.sentAt + 2_500
+                                                && request.answeredAt != NEVER
                                                 && write.acknowledgedAt > write.sentAt + 2_500);
     }
 
