@@ -16,6 +16,7 @@ import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.retained.store.RetainedMessages;
 import io.carillon.shard.state.Loans;
+import io.carillon.shard.state.RecentReplays;
 import io.carillon.shard.state.ReviewRequests;
 import io.carillon.shard.state.SessionQuota;
 import io.carillon.shard.state.ShardContext;
@@ -115,6 +116,7 @@ record ShardSite(
                 rights,
                 new ReviewRequests(),
                 new UnstoredHistories(),
+                new RecentReplays(),
                 watcher,
                 retained,
                 settings,

@@ -227,7 +227,7 @@ public final class RetainedConflicts {
                 | (publication.qos() == QoS.EXACTLY_ONCE ? 1 : 0);
     }
 
-    private static int checksum(Message message) {
+    public static int checksum(Message message) {
         CRC32C crc = new CRC32C();
         crc.update(message.payload());
         return (int) crc.getValue();

@@ -39,6 +39,7 @@ public final class QueueWriter {
     private final Rejections rejections;
     private final EvictedSessions evicted;
     private final RetainedConflicts conflicts;
+    private final StaleReplays staleReplays;
 
     public QueueWriter(
             ShardContext shard,
@@ -55,6 +56,7 @@ public final class QueueWriter {
                 new RetainedConflicts(
                         new ShardConflictHost(shard, scheduler, placement.bridged()),
                         shard.retained());
+        this.staleReplays = new StaleReplays(shard, scheduler, evicted);
         evicted.loadedFanOut().writeWith(placement::placeBroadcast);
     }
 
@@ -168,6 +170,9 @@ public final class QueueWriter {
         }
         if (publication.retain() && shard.settings().isClustered()) {
             conflicts.delivered(publication, targets);
+            if (sharedMember(targets) == null) {
+                shard.replays().forget(publication.message().topic());
+            }
         }
         placing.broadcast(broadcast);
         if (sliced) {
@@ -205,6 +210,7 @@ public final class QueueWriter {
                 && targets.size() > 0
                 && shard.settings().isClustered()) {
             conflicts.repeated(publication, targets);
+            staleReplays.check(publication);
         }
         List<Target> lacking = new ArrayList<>(0);
         targets.forEach(

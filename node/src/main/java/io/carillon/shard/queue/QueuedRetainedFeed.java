@@ -11,6 +11,7 @@ import io.carillon.session.Effects;
 import io.carillon.session.MessageKind;
 import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.ReplayScan;
 import io.carillon.shard.api.RetainedPage;
 import io.carillon.shard.api.RetainedQuery;
@@ -404,6 +405,9 @@ public final class QueuedRetainedFeed implements Client.Feed {
                         || qos.acknowledged()
                         || subscription.options().retainAsPublished();
         writer.add(message, qos, retain, subscription.identifier(), MessageKind.RETAINED);
+        if (shard.settings().isClustered() && client.kind() == QueueKind.CLIENT) {
+            shard.replays().add(client.id, message);
+        }
         move(current, cursor(current).past(topic, shard.shardCount()));
         acknowledge();
         return true;

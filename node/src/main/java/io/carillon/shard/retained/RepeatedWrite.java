@@ -1,12 +1,10 @@
 package io.carillon.shard.retained;
 
 import io.carillon.mqtt.packet.Message;
-import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.session.PublishOutcome;
-import io.carillon.shard.api.RetainedPage;
-import io.carillon.shard.api.RetainedSource;
 import io.carillon.shard.state.ShardContext;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A retained QoS 2 message that was routed more than once. The store and a clean session may have
@@ -16,32 +14,18 @@ import java.util.Arrays;
  */
 public record RepeatedWrite(
         ShardContext shard, Message message, boolean delivered, PublishOutcome outcome) {
-    private static final long RETRY_MILLIS = 1_000;
-
     /** Corrects the subscribers from the stored value. On the shard's loop. */
     public void correctSubscribers() {
-        if (!outcome.isSuccess() && !(outcome instanceof PublishOutcome.Dropped)) {
-            return;
+        if (outcome.isSuccess() || outcome instanceof PublishOutcome.Dropped) {
+            shard.readRetained(message.topic(), this::compare);
         }
-
-        RetainedSource store = shard.retained();
-        store.read(
-                store.retained(TopicFilter.of(message.topic().name())),
-                page -> shard.later(() -> compare(page)));
     }
 
-    private void compare(RetainedPage page) {
-        if (page.stalled()) {
-            shard.schedule(RETRY_MILLIS, this::correctSubscribers);
-            return;
-        }
-        if (page.rows().isEmpty() && (message.expired(shard.now()) || !outcome.isSuccess())) {
+    private void compare(@Nullable Message row) {
+        if (row == null && (message.expired(shard.now()) || !outcome.isSuccess())) {
             return; // the message is absent, but not because it was deleted
         }
-        Message stored =
-                page.rows().isEmpty()
-                        ? Message.of(message.topic(), new byte[0])
-                        : page.rows().getFirst().message();
+        Message stored = row == null ? Message.of(message.topic(), new byte[0]) : row;
         if (!delivered || !Arrays.equals(stored.payload(), message.payload())) {
             shard.publisher().get().correct(stored);
         }

@@ -3,8 +3,11 @@ package io.carillon.shard.state;
 import io.carillon.loop.Loop;
 import io.carillon.loop.NamedTask;
 import io.carillon.loop.TimeOfDay;
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.record.RetainedRow;
 import io.carillon.session.DropRecord;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.Watcher;
@@ -26,6 +29,7 @@ import io.carillon.shard.store.StateReader;
 import io.carillon.shard.store.StoredQueues;
 import io.carillon.storage.StoreView;
 import io.carillon.topic.TopicTrie;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -65,6 +69,7 @@ public record ShardContext(
         PublishRights rights,
         ReviewRequests reviews,
         UnstoredHistories unstoredHistories,
+        RecentReplays replays,
         Supplier<@Nullable Watcher> watcher,
         RetainedSource retained,
         ShardSettings settings,
@@ -75,6 +80,7 @@ public record ShardContext(
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
 
     private static final long RETRY_MILLIS = 100;
+    private static final long UNAVAILABLE_RETRY_MILLIS = 1_000;
 
     public long now() {
         return clock.millis();
@@ -127,6 +133,20 @@ public record ShardContext(
         } catch (ShardStopped e) {
             schedule(RETRY_MILLIS, () -> whenWritable(step));
         }
+    }
+
+    /** Reads a topic's retained message, or null, as soon as its shard is available. */
+    public void readRetained(Topic topic, Consumer<@Nullable Message> then) {
+        retained.read(
+                retained.retained(TopicFilter.of(topic.name())),
+                page -> {
+                    List<RetainedRow> rows = page.rows();
+                    if (page.stalled()) {
+                        schedule(UNAVAILABLE_RETRY_MILLIS, () -> readRetained(topic, then));
+                    } else {
+                        later(() -> then.accept(rows.isEmpty() ? null : rows.getFirst().message()));
+                    }
+                });
     }
 
     /** Deletes the rows of an ended session whose queue is empty. */

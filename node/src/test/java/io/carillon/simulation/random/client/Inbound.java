@@ -220,7 +220,7 @@ final class Inbound {
                                 || followsUnstoredDeletion(message)
                                 || followsRetransmission(message)
                                 || followsLostLease(message)
-                                || followsOlderReplay(message))
+                                || followsOlderReplay(publish, message))
                         && (replayed || !publish.dup() && client.session().inbox.has(message));
         Delivery delivery =
                 new Delivery(
@@ -333,9 +333,9 @@ final class Inbound {
     }
 
     /** Whether a replay brought an older value while this write was delayed, so it comes again. */
-    private boolean followsOlderReplay(Published message) {
+    private boolean followsOlderReplay(Publish publish, Published message) {
         return message.retain
-                && !options.isPersistent()
+                && (!options.isPersistent() || publish.retain())
                 && client.session().inbox.has(message)
                 && client.session().inbox.all().reversed().stream()
                         .filter(each -> each.message.topic.equals(message.topic))
