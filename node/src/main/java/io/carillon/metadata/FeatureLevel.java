@@ -42,10 +42,6 @@ public final class FeatureLevel {
         current = initial;
     }
 
-    public static FeatureLevel latest() {
-        return new FeatureLevel(LATEST);
-    }
-
     public int current() {
         return current;
     }

@@ -23,10 +23,6 @@ public record StreamId(
     /** Added too if the key levels follow. From feature level 4 on. */
     private static final int KEYED = 2 * PARTITIONS_MAX;
 
-    public StreamId(String name, long generation, int partitions, boolean spread) {
-        this(name, generation, partitions, spread, 0);
-    }
-
     /** A hash of all fields. Stored data depends on it, so it must never change. */
     public long key() {
         long hash = 0xCBF29CE484222325L;

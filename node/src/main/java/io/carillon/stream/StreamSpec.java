@@ -21,23 +21,6 @@ public record StreamSpec(
         long bytesMax,
         int perTopicMax,
         boolean reserved) {
-    public StreamSpec(
-            StreamId id,
-            String filter,
-            long ageMillisMax,
-            long bytesMax,
-            int perTopicMax,
-            boolean reserved) {
-        this(
-                StreamLayout.initial(id),
-                filter,
-                List.of(filter),
-                ageMillisMax,
-                bytesMax,
-                perTopicMax,
-                reserved);
-    }
-
     public StreamId id() {
         return layout.id();
     }

@@ -24,7 +24,7 @@ public final class InMemoryMetadataStore implements MetadataStore {
     private long revision;
 
     public InMemoryMetadataStore() {
-        this(FeatureLevel.latest());
+        this(new FeatureLevel(FeatureLevel.LATEST));
     }
 
     public InMemoryMetadataStore(FeatureLevel features) {

@@ -44,7 +44,15 @@ class PartTest {
     private static PublishSequence sequence(int shard, long number, @Nullable PublishSequence of) {
         Message message = Message.of(Topic.of("t"), new byte[0]);
         Publication publication =
-                new Publication(message, QoS.AT_LEAST_ONCE, false, "client", 1, of, null);
+                new Publication(
+                        message,
+                        QoS.AT_LEAST_ONCE,
+                        false,
+                        "client",
+                        1,
+                        of,
+                        null,
+                        Publication.Source.PUBLISHER);
         Part part = new Part(shard, new Purpose.Member("$share/g/t"), number, 1, false, 0);
         PublishSequence sequence = part.shardMessage(publication, SENDER).publication().sequence();
         if (sequence == null) {

@@ -110,7 +110,8 @@ final class PeerCodecTest {
                         "p",
                         1L << 62,
                         new PublishSequence(1L << 50, 2, true),
-                        user);
+                        user,
+                        Publication.Source.PUBLISHER);
         Publication plain = new Publication(MESSAGE, QoS.AT_MOST_ONCE, false, null);
         return Stream.of(
                 new SessionMessage.Attach(
@@ -168,7 +169,15 @@ final class PeerCodecTest {
                 new PeerMessage.Publishing(
                         1,
                         0,
-                        new Publication(MESSAGE, QoS.AT_LEAST_ONCE, false, "p", 9, null, null)
+                        new Publication(
+                                        MESSAGE,
+                                        QoS.AT_LEAST_ONCE,
+                                        false,
+                                        "p",
+                                        9,
+                                        null,
+                                        null,
+                                        Publication.Source.PUBLISHER)
                                 .sentAs(
                                         new Publish(
                                                 MESSAGE, QoS.AT_LEAST_ONCE, false, true, 65_535)),
@@ -261,7 +270,14 @@ final class PeerCodecTest {
         for (int i = 1; i <= 100; i++) {
             Publication publication =
                     new Publication(
-                            message, QoS.AT_LEAST_ONCE, false, "gateway-17", 1L << 50, null, null);
+                            message,
+                            QoS.AT_LEAST_ONCE,
+                            false,
+                            "gateway-17",
+                            1L << 50,
+                            null,
+                            null,
+                            Publication.Source.PUBLISHER);
             PeerMessage.Part part =
                     new PeerMessage.Part(
                             PeerMessage.Part.TRANSIENTS, new Matching(), i, 1, false, 0);

@@ -63,7 +63,8 @@ class BroadcastBacklogTest {
                                                 publisher,
                                                 attachment,
                                                 null,
-                                                null)))
+                                                null,
+                                                Publication.Source.PUBLISHER)))
                 .toList();
     }
 

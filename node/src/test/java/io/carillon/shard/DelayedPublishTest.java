@@ -232,7 +232,8 @@ class DelayedPublishTest {
                                 "p",
                                 0,
                                 null,
-                                Principal.user(user)));
+                                Principal.user(user),
+                                Publication.Source.PUBLISHER));
         node.run();
         return receipt.outcome();
     }

@@ -728,7 +728,8 @@ class LeadershipChangeTest {
                         "publisher",
                         attachment,
                         sequence,
-                        null);
+                        null,
+                        Publication.Source.PUBLISHER);
         ShardMessage.Order order = new ShardMessage.Order(-5, number, number);
         shards.submit(
                 0,
@@ -903,7 +904,7 @@ class LeadershipChangeTest {
 
     @Test
     void aRefusedRecordLeavesNoTraceInAStream() {
-        StreamId stream = new StreamId("s", 0, 1, false);
+        StreamId stream = new StreamId("s", 0, 1, false, 0);
         var purpose = new ShardMessage.Purpose.Appending(new PartitionId(stream, 0));
         List<Boolean> stored = new ArrayList<>();
         for (String payload : List.of("a", "b", "refused", "c")) {

@@ -34,11 +34,11 @@ class PartitionPlacementTest {
 
     @Test
     void onlyNewStreamsLeaveShard0() {
-        assertEquals(0, new StreamId("line", 0, 1, false).shardOf(0, 16));
+        assertEquals(0, new StreamId("line", 0, 1, false, 0).shardOf(0, 16));
         assertEquals(
                 16,
                 IntStream.range(0, 200)
-                        .map(i -> new StreamId("line" + i, 0, 1, true).shardOf(0, 16))
+                        .map(i -> new StreamId("line" + i, 0, 1, true, 0).shardOf(0, 16))
                         .distinct()
                         .count());
     }

@@ -48,7 +48,7 @@ class ReshardTest {
     private final int oldShards;
     private final int newShards;
     private TestNode node;
-    private RestoreOptions options = RestoreOptions.unchanged(true);
+    private RestoreOptions options = new RestoreOptions(true, 0, false, Set.of());
 
     ReshardTest(int oldShards, int newShards) {
         this.oldShards = oldShards;

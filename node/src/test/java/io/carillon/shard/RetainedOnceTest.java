@@ -79,7 +79,8 @@ class RetainedOnceTest {
                         "p",
                         attachment,
                         sequence,
-                        null),
+                        null,
+                        Publication.Source.PUBLISHER),
                 outcome -> outcomes.add(OutcomeCodes.peer(outcome)));
         node.run();
     }

@@ -35,6 +35,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -344,7 +345,7 @@ class RetainedReplayTest {
                 backup,
                 target,
                 shardCount,
-                RestoreOptions.unchanged(false),
+                new RestoreOptions(false, 0, false, Set.of()),
                 new MemoryStore(Resharder.SCRATCH_SPACES));
         return node.on(target, shardCount);
     }

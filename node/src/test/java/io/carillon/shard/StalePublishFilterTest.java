@@ -45,6 +45,7 @@ final class StalePublishFilterTest {
                         publisher,
                         attachment,
                         null,
-                        null));
+                        null,
+                        Publication.Source.PUBLISHER));
     }
 }

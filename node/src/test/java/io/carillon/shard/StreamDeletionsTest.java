@@ -9,6 +9,7 @@ import io.carillon.metadata.MetadataWrite;
 import io.carillon.stream.StreamCatalog;
 import io.carillon.stream.StreamDeletions;
 import io.carillon.stream.StreamId;
+import io.carillon.stream.StreamLayout;
 import io.carillon.stream.StreamSpec;
 import java.util.List;
 import java.util.Map;
@@ -44,8 +45,17 @@ class StreamDeletionsTest {
     }
 
     private boolean deletionHasEnd(int partitions) {
-        StreamId id = new StreamId("s", 0, partitions, true);
-        List<StreamSpec> specs = List.of(new StreamSpec(id, "dev/#", 0, 1L << 40, 0, false));
+        StreamId id = new StreamId("s", 0, partitions, true, 0);
+        List<StreamSpec> specs =
+                List.of(
+                        new StreamSpec(
+                                StreamLayout.initial(id),
+                                "dev/#",
+                                List.of("dev/#"),
+                                0,
+                                1L << 40,
+                                0,
+                                false));
         stream.catalog.replace(specs, Map.of());
         catalog.replace(specs, StreamDeletions.generations(store));
         catalog.bind(stream.catalog.store());

@@ -114,7 +114,8 @@ class StreamStorageTest {
                                 "c",
                                 0,
                                 null,
-                                Principal.user("u")));
+                                Principal.user("u"),
+                                Publication.Source.PUBLISHER));
         var page = stream.catalog.store().read(query("#"));
         stream.node.runWithoutSync();
         assertNull(receipt.outcome());
@@ -140,11 +141,18 @@ class StreamStorageTest {
 
     @Test
     void eachStreamStoresARepeatedMessageOnce() {
-        StreamId other = new StreamId("other", 0, 6, false);
+        StreamId other = new StreamId("other", 0, 6, false, 0);
         stream.catalog.replace(
                 List.of(
                         stream.catalog.all().getFirst(),
-                        new StreamSpec(other, "#", 0, 1 << 20, 0, false)),
+                        new StreamSpec(
+                                StreamLayout.initial(other),
+                                "#",
+                                List.of("#"),
+                                0,
+                                1 << 20,
+                                0,
+                                false)),
                 Map.of());
         for (int i = 0; i < 2; i++) {
             stream.node.publish(
@@ -250,9 +258,18 @@ class StreamStorageTest {
         var waiting = stream.catalog.store().read(query("dev/2").waiting(60_000));
         stream.node.run();
 
-        StreamId again = new StreamId("s", 9, 6, false);
+        StreamId again = new StreamId("s", 9, 6, false, 0);
         stream.catalog.replace(
-                List.of(new StreamSpec(again, "#", 0, 1 << 20, 0, false)), Map.of("s", 9L));
+                List.of(
+                        new StreamSpec(
+                                StreamLayout.initial(again),
+                                "#",
+                                List.of("#"),
+                                0,
+                                1 << 20,
+                                0,
+                                false)),
+                Map.of("s", 9L));
 
         assertEquals(
                 List.of(),
@@ -277,11 +294,18 @@ class StreamStorageTest {
 
     @Test
     void onlyTheLargestStreamIsCutBackAndItsGapIsStored() {
-        StreamId audit = new StreamId("audit", 0, 4, false);
+        StreamId audit = new StreamId("audit", 0, 4, false, 0);
         stream.catalog.replace(
                 List.of(
                         stream.catalog.find("s"),
-                        new StreamSpec(audit, "audit/#", 0, 1 << 20, 0, false)),
+                        new StreamSpec(
+                                StreamLayout.initial(audit),
+                                "audit/#",
+                                List.of("audit/#"),
+                                0,
+                                1 << 20,
+                                0,
+                                false)),
                 Map.of());
         stream.node.shards.diskSpace().budget().setVolume(Volume.of(100_000, 1L << 40, 0, 1 << 30));
         for (int i = 0; i < 100; i++) {
@@ -303,7 +327,16 @@ class StreamStorageTest {
     @Test
     void aReservedStreamRejectsInsteadOfDeleting() {
         stream.catalog.replace(
-                List.of(new StreamSpec(TestStream.ID, "dev/#", 60_000, 50_000, 0, true)), Map.of());
+                List.of(
+                        new StreamSpec(
+                                StreamLayout.initial(TestStream.ID),
+                                "dev/#",
+                                List.of("dev/#"),
+                                60_000,
+                                50_000,
+                                0,
+                                true)),
+                Map.of());
         DiskBudget budget = stream.node.shards.diskSpace().budget();
         budget.setVolume(Volume.of(10_000, 1L << 40, 0, 1 << 30));
         List<TestNode.TestReceipt> receipts =

@@ -29,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 /** A stream of {@code dev/#} on a {@link TestNode}. */
 final class TestStream {
 
-    static final StreamId ID = new StreamId("s", 0, 6, true);
+    static final StreamId ID = new StreamId("s", 0, 6, true, 0);
 
     final StreamCatalog catalog = StreamCatalog.of();
     final ShardSettings settings = TestNode.SETTINGS.with(ShardFeatures.NONE.withStreams(catalog));
@@ -42,7 +42,16 @@ final class TestStream {
 
     void limit(long ageMillis, long bytes, int perTopic) {
         catalog.replace(
-                List.of(new StreamSpec(ID, "dev/#", ageMillis, bytes, perTopic, false)), Map.of());
+                List.of(
+                        new StreamSpec(
+                                StreamLayout.initial(ID),
+                                "dev/#",
+                                List.of("dev/#"),
+                                ageMillis,
+                                bytes,
+                                perTopic,
+                                false)),
+                Map.of());
     }
 
     /** Publishes one millisecond later, so that each message has its own timestamp. */

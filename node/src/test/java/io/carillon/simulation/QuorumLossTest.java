@@ -171,7 +171,15 @@ class QuorumLossTest {
         Message message =
                 Message.of(Topic.of(name(node, "state/", DEAD_SHARD)), new byte[packetId]);
         Publication publication =
-                new Publication(message, QoS.AT_LEAST_ONCE, true, "device", attachment, null, null)
+                new Publication(
+                                message,
+                                QoS.AT_LEAST_ONCE,
+                                true,
+                                "device",
+                                attachment,
+                                null,
+                                null,
+                                Publication.Source.PUBLISHER)
                         .sentAs(
                                 new Publish(
                                         message,

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class StreamFailoverTest {
 
-    private static final StreamId ID = new StreamId("s", 0, 5, true);
+    private static final StreamId ID = new StreamId("s", 0, 5, true, 0);
     private static final StreamRead ALL =
             StreamRead.of(StreamLayout.initial(ID), TopicFilter.of("#")).limit(10_000, 1 << 20);
 

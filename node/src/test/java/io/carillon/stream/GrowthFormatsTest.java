@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  */
 final class GrowthFormatsTest {
     private static final HexFormat HEX = HexFormat.of();
-    private static final StreamId ID = new StreamId("s", 3, 2, false);
+    private static final StreamId ID = new StreamId("s", 3, 2, false, 0);
     private static final String ID_BYTES = "01730302";
     private static final StreamLayout LAYOUT =
             StreamLayout.initial(ID)

@@ -1,6 +1,5 @@
 package io.carillon.cluster.ownership;
 
-import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
 import java.util.Collection;
 import java.util.List;
@@ -66,9 +65,5 @@ public record ShardMap(List<List<Voter>> voters) {
 
     public int shards() {
         return voters.size();
-    }
-
-    public List<Voter> voters(ShardId shard) {
-        return voters.get(shard.number());
     }
 }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -122,7 +121,7 @@ class ShardMapTest {
     @Test
     void tellsTheVotersOfAShard() {
         ShardMap map = ShardMap.place(2, 1, Cases.homes(1));
-        assertEquals(Cases.voters(0), map.voters(new ShardId(1)));
+        assertEquals(Cases.voters(0), map.voters().get(1));
     }
 
     private static List<Integer> zoneCounts(List<NodePlacement> homes, List<Voter> voters) {

@@ -122,7 +122,8 @@ public final class Publishing {
                 user.clientId(),
                 0,
                 null,
-                Principals.ofAuthor(admission.access(), user));
+                Principals.ofAuthor(admission.access(), user),
+                Publication.Source.PUBLISHER);
     }
 
     /** Rejects a response topic that would make a backend send its reply to another tenant. */

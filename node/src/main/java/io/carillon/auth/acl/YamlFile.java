@@ -28,10 +28,6 @@ final class YamlFile {
         this.faults = new AclProblems(file);
     }
 
-    static Policy read(String file, String text) throws AclException {
-        return read(file, text, Set.of());
-    }
-
     /** Parses a file's text, which must not list members of the named {@code networks}. */
     static Policy read(String file, String text, Set<String> networks) throws AclException {
         YamlFile reader = new YamlFile(file, networks);

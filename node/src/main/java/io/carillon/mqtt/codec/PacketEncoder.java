@@ -6,7 +6,6 @@ import io.carillon.mqtt.packet.Auth;
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.ConnackProperties;
 import io.carillon.mqtt.packet.Connect;
-import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.Disconnect;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
@@ -74,14 +73,6 @@ public final class PacketEncoder {
         packetBytesMax = Math.min(maximumPacketSize, DecoderLimits.STANDARD_BYTES_MAX);
         problemInformation = requestProblemInformation;
         publish.topicAliasMaximum(topicAliasMaximum);
-    }
-
-    /** Sets a client's limits, which already apply to its CONNACK. */
-    public void peer(ConnectProperties given) {
-        peer(
-                given.maximumPacketSize(),
-                given.requestProblemInformation(),
-                given.topicAliasMaximum());
     }
 
     /** Sets a server's limits. */

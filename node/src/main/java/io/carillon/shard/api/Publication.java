@@ -78,17 +78,6 @@ public record Publication(
             @Nullable String publisherId,
             long attachment,
             @Nullable PublishSequence sequence,
-            @Nullable Principal principal) {
-        this(message, qos, retain, publisherId, attachment, sequence, principal, Source.PUBLISHER);
-    }
-
-    public Publication(
-            Message message,
-            QoS qos,
-            boolean retain,
-            @Nullable String publisherId,
-            long attachment,
-            @Nullable PublishSequence sequence,
             @Nullable Principal principal,
             Source source) {
         this(message, qos, retain, publisherId, attachment, sequence, principal, source, null);
@@ -119,7 +108,7 @@ public record Publication(
     }
 
     public Publication(Message message, QoS qos, boolean retain, @Nullable String publisherId) {
-        this(message, qos, retain, publisherId, 0, null, null);
+        this(message, qos, retain, publisherId, 0, null, null, Source.PUBLISHER);
     }
 
     /** Returns the author, whose permissions are checked again if the message is retained. */
@@ -128,66 +117,36 @@ public record Publication(
     }
 
     public Publication with(@Nullable PublishSequence other) {
-        return new Publication(
-                message,
-                qos,
-                retain,
-                publisherId,
-                attachment,
-                other,
-                principal,
-                source,
-                attempt,
-                addresses,
-                transmission);
+        return copy(message, other, attempt, addresses, transmission);
     }
 
     public Publication withMessage(Message other) {
-        return new Publication(
-                other,
-                qos,
-                retain,
-                publisherId,
-                attachment,
-                sequence,
-                principal,
-                source,
-                attempt,
-                addresses,
-                transmission);
+        return copy(other, sequence, attempt, addresses, transmission);
     }
 
     public Publication addressedTo(List<PartitionAddress> partitions) {
-        return new Publication(
-                message,
-                qos,
-                retain,
-                publisherId,
-                attachment,
-                sequence,
-                principal,
-                source,
-                attempt,
-                partitions,
-                transmission);
+        return copy(message, sequence, attempt, partitions, transmission);
     }
 
     public Publication sentAs(Publish packet) {
-        return new Publication(
+        return copy(
                 message,
-                qos,
-                retain,
-                publisherId,
-                attachment,
                 sequence,
-                principal,
-                source,
                 attempt,
                 addresses,
                 new Transmission(packet.packetId(), packet.dup()));
     }
 
     public Publication in(PublishAttempt other) {
+        return copy(message, sequence, other, addresses, transmission);
+    }
+
+    private Publication copy(
+            Message message,
+            @Nullable PublishSequence sequence,
+            @Nullable PublishAttempt attempt,
+            List<PartitionAddress> addresses,
+            @Nullable Transmission transmission) {
         return new Publication(
                 message,
                 qos,
@@ -197,7 +156,7 @@ public record Publication(
                 sequence,
                 principal,
                 source,
-                other,
+                attempt,
                 addresses,
                 transmission);
     }

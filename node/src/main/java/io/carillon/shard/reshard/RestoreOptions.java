@@ -14,8 +14,4 @@ public record RestoreOptions(
         boolean qos0WhileOffline,
         long nowMillis,
         boolean renewSessions,
-        Set<MetadataTable> omitted) {
-    public static RestoreOptions unchanged(boolean qos0WhileOffline) {
-        return new RestoreOptions(qos0WhileOffline, 0, false, Set.of());
-    }
-}
+        Set<MetadataTable> omitted) {}

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class StreamQueryFuzzTest {
     private static final StreamRead READ =
             StreamRead.of(
-                    StreamLayout.initial(new StreamId("s", 0, 2, false)), TopicFilter.of("#"));
+                    StreamLayout.initial(new StreamId("s", 0, 2, false, 0)), TopicFilter.of("#"));
 
     static Stream<Arguments> parameters() {
         return Stream.of(

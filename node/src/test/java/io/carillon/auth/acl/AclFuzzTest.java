@@ -23,7 +23,9 @@ final class AclFuzzTest {
 
     @FuzzTest
     void yamlOrAclException(byte[] input) {
-        Cost.check(input.length, () -> check(YamlFile::read, input));
+        Cost.check(
+                input.length,
+                () -> check((file, text) -> YamlFile.read(file, text, Set.of()), input));
     }
 
     @FuzzTest

@@ -19,7 +19,7 @@ final class RulesTest {
     private static final QoS ANY = QoS.AT_MOST_ONCE;
 
     private static Rules rules(String yaml) throws AclException {
-        return (Rules) YamlFile.read("acl.yaml", yaml);
+        return (Rules) YamlFile.read("acl.yaml", yaml, Set.of());
     }
 
     private static Subject subject(Rules rules, String user, String client, String... groups) {

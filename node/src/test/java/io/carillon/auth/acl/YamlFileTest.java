@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,7 +13,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Carillon's own format. Errors name their line. */
 final class YamlFileTest {
     private static String problems(String yaml) {
-        return assertThrows(AclException.class, () -> YamlFile.read("acl.yaml", yaml)).getMessage();
+        return assertThrows(AclException.class, () -> YamlFile.read("acl.yaml", yaml, Set.of()))
+                .getMessage();
     }
 
     @ParameterizedTest
@@ -62,7 +64,11 @@ final class YamlFileTest {
                         "allow: all, when: never")) {
             assertThrows(
                     AclException.class,
-                    () -> YamlFile.read("acl.yaml", "order: first-match\nrules: [{" + rule + "}]"),
+                    () ->
+                            YamlFile.read(
+                                    "acl.yaml",
+                                    "order: first-match\nrules: [{" + rule + "}]",
+                                    Set.of()),
                     rule);
         }
     }
@@ -108,6 +114,6 @@ final class YamlFileTest {
 
     @Test
     void noRulesAtAll() throws AclException {
-        assertEquals(0, YamlFile.read("acl.yaml", "rules: []").count());
+        assertEquals(0, YamlFile.read("acl.yaml", "rules: []", Set.of()).count());
     }
 }

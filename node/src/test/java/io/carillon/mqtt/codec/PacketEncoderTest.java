@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.carillon.mqtt.packet.Auth;
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.ConnackProperties;
-import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.Disconnect;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MessageProperties;
@@ -175,7 +174,7 @@ class PacketEncoderTest {
 
     @Test
     void whatThePeerAcceptsIsReadFromItsConnectOrConnack() {
-        encoder.peer(new ConnectProperties(0, 1, 9, 1, false, false, null, null, USERS));
+        encoder.peer(9, false, 1);
         assertWritten("30 ( s'a' ( 23 0001 ) )", encoder, aliased("a", 1));
         assertWritten("", encoder, aliased("ab", 1));
         assertWritten("40 ( 0001 )", encoder, new Puback(1, ReasonCode.SUCCESS, "why", USERS));

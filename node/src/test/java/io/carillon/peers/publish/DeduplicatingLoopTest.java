@@ -57,7 +57,15 @@ final class DeduplicatingLoopTest {
     private void handOut(String payload, @Nullable PublishSequence sequence) {
         Message message = Message.of(Topic.of("t"), payload.getBytes(StandardCharsets.UTF_8));
         deliveryLoop.deliver(
-                new Publication(message, QoS.EXACTLY_ONCE, false, "p", 1, sequence, null),
+                new Publication(
+                        message,
+                        QoS.EXACTLY_ONCE,
+                        false,
+                        "p",
+                        1,
+                        sequence,
+                        null,
+                        Publication.Source.PUBLISHER),
                 Targets.NONE,
                 null);
     }

@@ -86,7 +86,15 @@ final class LocalSharedMembersTest {
     private void give(@Nullable PublishSequence sequence, long start) {
         Message message = Message.of(Topic.of("t"), new byte[1]);
         members.deliver(
-                new Publication(message, QoS.EXACTLY_ONCE, false, "p", 1, sequence, null),
+                new Publication(
+                        message,
+                        QoS.EXACTLY_ONCE,
+                        false,
+                        "p",
+                        1,
+                        sequence,
+                        null,
+                        Publication.Source.PUBLISHER),
                 new Purpose.Member(FILTER.text(), start),
                 answers::add);
     }

@@ -113,7 +113,14 @@ public final class PublishRaces {
         private void deliver(long attachment) {
             order.deliverUnlessStale(
                     new Publication(
-                            message, QoS.AT_LEAST_ONCE, false, "client", attachment, null, null),
+                            message,
+                            QoS.AT_LEAST_ONCE,
+                            false,
+                            "client",
+                            attachment,
+                            null,
+                            null,
+                            Publication.Source.PUBLISHER),
                     () -> {
                         lastAttachment = attachment;
                         return STORED;

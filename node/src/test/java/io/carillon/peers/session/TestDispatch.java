@@ -134,7 +134,8 @@ final class TestDispatch implements ShardRouter {
                                     ? null
                                     : new PublishSequence(
                                             sequence.session(), sequence.number(), true),
-                            null));
+                            null,
+                            Publication.Source.PUBLISHER));
         }
     }
 

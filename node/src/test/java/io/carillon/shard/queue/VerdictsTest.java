@@ -77,7 +77,8 @@ final class VerdictsTest {
                                 "p",
                                 connection + 1,
                                 null,
-                                null);
+                                null,
+                                Publication.Source.PUBLISHER);
                 if (verdicts.judge(copy, Destination.SUBSCRIBERS) == Verdict.STORE) {
                     stored.add(number);
                     verdicts.stored(copy, Destination.SUBSCRIBERS, Verdict.STORE);
@@ -114,7 +115,8 @@ final class VerdictsTest {
                 "p",
                 attachment,
                 new PublishSequence(session, attachment, false),
-                null);
+                null,
+                Publication.Source.PUBLISHER);
     }
 
     private static Message message(int number) {
@@ -193,7 +195,14 @@ final class VerdictsTest {
                                     : null;
             Publication plain =
                     new Publication(
-                            message(number), setup.qos(), false, "p", attachment, sequence, null);
+                            message(number),
+                            setup.qos(),
+                            false,
+                            "p",
+                            attachment,
+                            sequence,
+                            null,
+                            Publication.Source.PUBLISHER);
             if (setup.resends()) {
                 return plain.in(new PublishAttempt(attachment, 0));
             }

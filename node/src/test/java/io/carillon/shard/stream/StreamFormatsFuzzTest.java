@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Any bytes are either decoded or rejected with the documented exception. */
 class StreamFormatsFuzzTest {
 
-    private static final PartitionId PARTITION = new PartitionId(new StreamId("s", 3, 4, false), 2);
+    private static final PartitionId PARTITION =
+            new PartitionId(new StreamId("s", 3, 4, false, 0), 2);
     private static final TopicFilter FILTER = TopicFilter.of("a/#");
     private static final StreamEntry ENTRY =
             new StreamEntry(

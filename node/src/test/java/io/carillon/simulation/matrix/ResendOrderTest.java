@@ -124,7 +124,8 @@ class ResendOrderTest {
                         "device",
                         attachment,
                         null,
-                        null),
+                        null,
+                        Publication.Source.PUBLISHER),
                 outcome::complete);
         fixture.await("the message has an outcome", outcome::isDone);
         return outcome.join().isSuccess();

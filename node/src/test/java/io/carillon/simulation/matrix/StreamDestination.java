@@ -16,7 +16,7 @@ import java.util.Objects;
 
 /** A stream, with a persistent reader throughout and a clean one at the end. */
 final class StreamDestination implements Destination {
-    static final StreamId STREAM = new StreamId(CellSettings.NAME, 0, Testbed.SHARDS, true);
+    static final StreamId STREAM = new StreamId(CellSettings.NAME, 0, Testbed.SHARDS, true, 0);
 
     private final Fixture fixture;
     private final TopicFilter filter;

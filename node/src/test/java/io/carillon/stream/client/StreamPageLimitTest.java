@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 final class StreamPageLimitTest {
     private static final StreamRead READ =
             StreamRead.of(
-                    StreamLayout.initial(new StreamId("s", 0, 2, false)), TopicFilter.of("#"));
+                    StreamLayout.initial(new StreamId("s", 0, 2, false, 0)), TopicFilter.of("#"));
 
     private final StreamEntry entry =
             new StreamEntry(

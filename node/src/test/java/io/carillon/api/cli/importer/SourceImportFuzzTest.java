@@ -54,7 +54,7 @@ auth_opt_pg_aclquery %1$s
 """
                         .formatted(value));
         try {
-            assertNotNull(EmqxImport.read(emqx, Set.of()));
+            assertNotNull(EmqxImport.read(emqx, List.of(), Set.of()));
             Path variables =
                     Files.writeString(
                             folder.resolve("emqx.env"),

@@ -50,9 +50,10 @@ final class SourceImportTest {
       {type = file, path = "etc/acl.conf"},
       {type = http, method = get, url = "http://a_b.invalid/acl", body {t = "a&${topic}"}, headers {connection = keep-alive}}]
     """);
-        assertEquals(List.of("mongodb"), refusals(EmqxImport.read(file, Set.of())));
+        assertEquals(List.of("mongodb"), refusals(EmqxImport.read(file, List.of(), Set.of())));
         Imported imported =
-                Imported.write(EmqxImport.read(file, Set.of("mongodb")), folder.resolve("out"));
+                Imported.write(
+                        EmqxImport.read(file, List.of(), Set.of("mongodb")), folder.resolve("out"));
         CarillonConfig config = imported.config();
         List<SourceConfig> sources = config.auth().sources();
         assertEquals(Optional.of(List.of("file", "http-acl")), config.find(SourceKeys.ACL_ORDER));
@@ -211,7 +212,8 @@ final class SourceImportTest {
               EMQX_AUTHENTICATION__2: '{mechanism = password_based, backend = built_in_database, bootstrap_file = "/users.csv"}'
         """);
         Imported imported =
-                Imported.write(EmqxImport.read(compose, Set.of()), folder.resolve("out"));
+                Imported.write(
+                        EmqxImport.read(compose, List.of(), Set.of()), folder.resolve("out"));
         CarillonConfig config = imported.config();
         HttpSourceConfig.Request login =
                 ((HttpSourceConfig) config.auth().sources().getLast().backend())

@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
-import java.io.StringReader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -131,10 +130,6 @@ public final class ManifestParser {
                         + (e instanceof CharacterCodingException
                                 ? "it is truncated, or in UTF-16 or another encoding; save it in UTF-8"
                                 : e.getMessage()));
-    }
-
-    static JsonObject parse(String file, String text) {
-        return parse(file, new StringReader(text), new InvisibleCharacters(), null);
     }
 
     static JsonObject parse(

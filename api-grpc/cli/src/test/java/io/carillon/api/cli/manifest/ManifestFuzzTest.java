@@ -20,11 +20,11 @@ final class ManifestFuzzTest {
     private static void read(String text) {
         JsonObject tree;
         try {
-            tree = ManifestParser.parse("file", text);
+            tree = TestManifests.parse("file", text);
         } catch (Problem _) {
             return;
         }
-        assertEquals(tree, ManifestParser.parse("file", Trees.yaml(tree)));
+        assertEquals(tree, TestManifests.parse("file", Trees.yaml(tree)));
         assertEquals(tree, streamed(text));
     }
 

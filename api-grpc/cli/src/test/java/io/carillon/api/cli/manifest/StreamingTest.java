@@ -39,21 +39,21 @@ final class StreamingTest {
             }
             writer.finish();
             String whole = (text + (json ? "" : ManifestText.LAST_LINE)).strip();
-            assertEquals(Trees.entry("users", users), ManifestParser.parse("file", whole));
+            assertEquals(Trees.entry("users", users), TestManifests.parse("file", whole));
             assertEquals(
                     Trees.entry("users", users),
-                    ManifestParser.parse("file", whole.replace("\n", "\r\n")));
+                    TestManifests.parse("file", whole.replace("\n", "\r\n")));
             for (int length = 0; length < whole.length(); length++) {
                 String cut = whole.substring(0, length);
-                assertThrows(Problem.class, () -> ManifestParser.parse("file", cut), cut);
+                assertThrows(Problem.class, () -> TestManifests.parse("file", cut), cut);
             }
         }
     }
 
     @Test
     void onlyAnExplicitNullRemovesAKey() {
-        assertThrows(Problem.class, () -> ManifestParser.parse("file", "tls:\n"));
-        assertEquals(JsonNull.INSTANCE, ManifestParser.parse("file", "tls: null").get("tls"));
+        assertThrows(Problem.class, () -> TestManifests.parse("file", "tls:\n"));
+        assertEquals(JsonNull.INSTANCE, TestManifests.parse("file", "tls: null").get("tls"));
     }
 
     @Test
@@ -61,7 +61,7 @@ final class StreamingTest {
         String bells = "🔔".repeat(20_000);
         for (String key : List.of("a", "ab")) {
             assertEquals(
-                    bells, ManifestParser.parse("file", key + ": " + bells).get(key).getAsString());
+                    bells, TestManifests.parse("file", key + ": " + bells).get(key).getAsString());
         }
     }
 

@@ -87,7 +87,7 @@ class EmqxFuzzTest {
                 data.length,
                 () -> {
                     try {
-                        EmqxImport.read("export", ByteBuffer.wrap(export), Set.of());
+                        EmqxImport.read("export", ByteBuffer.wrap(export), List.of(), Set.of());
                     } catch (Problem e) {
                         assertTrue(
                                 e.getMessage().startsWith("export can't be read"), e.getMessage());

@@ -46,7 +46,8 @@ final class EmqxImportTest {
     @TempDir Path out;
 
     private Imported read(byte[] export) {
-        return Imported.write(EmqxImport.read("export", ByteBuffer.wrap(export), Set.of()), out);
+        return Imported.write(
+                EmqxImport.read("export", ByteBuffer.wrap(export), List.of(), Set.of()), out);
     }
 
     private Imported archive() throws IOException {

@@ -347,7 +347,8 @@ SELECT * FROM "t"|{function = console}|console
                         + "bridges.webhook.down { url = \"http://127.0.0.1:%d\", local_topic = in }"
                                 .formatted(closed);
         ImportPlan plan =
-                EmqxImport.read(Files.writeString(folder.resolve("emqx.conf"), hocon), Set.of());
+                EmqxImport.read(
+                        Files.writeString(folder.resolve("emqx.conf"), hocon), List.of(), Set.of());
         plan.settings().put("sinks.self.queue.maxMessages", 5);
         plan.settings().put("sinks.down.queue.maxMessages", 5);
         try (Broker broker = Imported.write(plan, folder.resolve("drop")).start();
@@ -418,7 +419,8 @@ SELECT * FROM "t"|{function = console}|console
                         Files.createDirectories(folder.resolve("data/configs"))
                                 .resolve("cluster.hocon"),
                         "authorization.sources = [{type = file, path = \"" + path + "\"}]");
-        Imported imported = Imported.write(EmqxImport.read(file, Set.of()), folder.resolve("out"));
+        Imported imported =
+                Imported.write(EmqxImport.read(file, List.of(), Set.of()), folder.resolve("out"));
         assertEquals(List.of(), imported.names(Outcome.REFUSED, "setting"));
         assertTrue(imported.mayPublish(null, "other"));
         assertFalse(imported.mayPublish(null, "secret"));

@@ -16,6 +16,7 @@ import io.carillon.testing.RawConnection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -33,7 +34,7 @@ public final class ImportedRules implements AutoCloseable {
 
     static Imported write(Path folder, String hocon) throws IOException {
         Path file = Files.writeString(folder.resolve("cluster.hocon"), hocon);
-        return Imported.write(EmqxImport.read(file, Set.of()), folder.resolve("out"));
+        return Imported.write(EmqxImport.read(file, List.of(), Set.of()), folder.resolve("out"));
     }
 
     static String reasons(Imported imported, Outcome outcome) {

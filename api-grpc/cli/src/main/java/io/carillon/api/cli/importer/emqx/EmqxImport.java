@@ -26,24 +26,15 @@ public final class EmqxImport {
     private EmqxImport() {}
 
     /**
-     * Reads the file.
+     * Reads an export, with configuration, environment or Compose files that override it.
      *
      * @throws Problem if it is missing, corrupt or not an export
      */
-    public static ImportPlan read(Path file, Set<String> ignored) {
-        return read(file, List.of(), ignored);
-    }
-
-    /** Reads an export, with configuration, environment or Compose files that override it. */
     public static ImportPlan read(Path file, List<Path> overrides, Set<String> ignored) {
         return read(file.toString(), SourceFiles.bytes(file), overrides, ignored);
     }
 
-    static ImportPlan read(String name, ByteBuffer bytes, Set<String> ignored) {
-        return read(name, bytes, List.of(), ignored);
-    }
-
-    private static ImportPlan read(
+    static ImportPlan read(
             String name, ByteBuffer bytes, List<Path> overrides, Set<String> ignored) {
         ImportPlan plan = new ImportPlan(ignored);
         plan.stateFrom(bytes);
