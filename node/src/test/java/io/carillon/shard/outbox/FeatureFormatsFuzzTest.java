@@ -1,9 +1,12 @@
 package io.carillon.shard.outbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
@@ -12,11 +15,14 @@ import io.carillon.budget.BudgetReport;
 import io.carillon.budget.Debt;
 import io.carillon.budget.ShardUsage;
 import io.carillon.budget.Volume;
+import io.carillon.config.listener.TopicPrefix;
+import io.carillon.config.schema.InvalidValue;
 import io.carillon.mqtt.packet.DelayedTopic;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.SparkplugTopics;
+import io.carillon.mqtt.packet.Tenant;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.AccessPeriod;
 import io.carillon.record.Author;
@@ -39,6 +45,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Topics, IDs and rows of the opt-in features are rejected, or survive a round trip. */
 class FeatureFormatsFuzzTest {
+    /** Keeps full names below the longest topic, even if each level is a placeholder. */
+    private static final int TENANT_CHARACTERS_MAX = 1_000;
+
     static Stream<byte[]> inputs() {
         Message message = Message.of(Topic.of("a/b"), new byte[] {1});
         return Stream.of(
@@ -65,6 +74,15 @@ class FeatureFormatsFuzzTest {
                 new PresenceRow("c", null, "10.0.0.1:5", 1, 2, 3).encode(),
                 "spBv1.0/g/DBIRTH/e/d".getBytes(UTF_8),
                 "$sparkplug/certificates/".getBytes(UTF_8),
+                "$tenant/a:b".getBytes(UTF_8),
+                "$tenant/t/a%3A%25\":spBv1.0/g/NBIRTH/e".getBytes(UTF_8),
+                "$tenant/${username}/x${clientid}/${attr.a}y:b".getBytes(UTF_8),
+                "$tenant/a:$stream/s/$SYS/presence/c".getBytes(UTF_8),
+                "$tenant/a:$delayed/5/$b".getBytes(UTF_8),
+                "$tenant/a:$delayed/5/a/b".getBytes(UTF_8),
+                "$tenant/a:$SYS/#".getBytes(UTF_8),
+                "$tenant/a:$stream/s".getBytes(UTF_8),
+                "$tenant/+:b".getBytes(UTF_8),
                 new PendingMessage(
                                 "ann",
                                 -5,
@@ -107,8 +125,12 @@ class FeatureFormatsFuzzTest {
     private static void text(String text) {
         long delay = JobReport.delayMillis(text).orElse(0);
         assertTrue(delay >= 0 && delay <= 86_400_000, text);
-        assertEquals(3, PresenceEvent.topic(text).levels().length);
-        assertFalse(PresenceEvent.topic(text).hasControlCharacter());
+        if (Tenant.reserves(text)) {
+            fullClientId(text);
+        } else {
+            assertEquals(3, PresenceEvent.topic(text).levels().length);
+            assertFalse(PresenceEvent.topic(text).hasControlCharacter());
+        }
         DelayedId id = DelayedId.parse(text);
         if (id != null) {
             assertEquals(text, id.toString());
@@ -132,6 +154,71 @@ class FeatureFormatsFuzzTest {
                     DelayedTopic.parse(
                             Topic.of("$delayed/" + delayed.seconds() + "/" + delayed.target())));
         }
+    }
+
+    /**
+     * Only the broker assigns such an ID, and only with a valid prefix. The part before the colon
+     * is the listener's prefix, and the rest is each name that the client uses.
+     */
+    private static void fullClientId(String text) {
+        Tenant named = Tenant.ofClient(text);
+        String own = Tenant.ownClientId(text);
+        if (named == null || own.isEmpty() || text.length() > TENANT_CHARACTERS_MAX) {
+            return;
+        }
+        TopicPrefix prefix;
+        Tenant tenant;
+        try {
+            prefix = TopicPrefix.parse(named.prefix());
+            tenant = prefix.tenantOf(own, own, Map.of("a", own));
+        } catch (InvalidValue _) {
+            return;
+        }
+        String id = tenant.fullClientId(own);
+        assertEquals(tenant, Tenant.ofClient(id));
+        assertEquals(own, Tenant.ownClientId(id));
+        assertEquals(3 + prefix.levels().size(), PresenceEvent.topic(id).levels().length);
+        presence(tenant, own);
+        names(tenant, own);
+    }
+
+    private static void presence(Tenant tenant, String own) {
+        Message full = connected(tenant.fullClientId(own));
+        assertFalse(full.topic().hasControlCharacter());
+        assertNotNull(tenant.own(full.topic()));
+        // A client whose own ID is reserved has no event without a tenant to compare with.
+        if (!Tenant.reserves(own)) {
+            assertArrayEquals(
+                    connected(own).payload(),
+                    PresenceEvent.withoutIdPrefix(full, tenant.fullClientId("")).payload());
+        }
+    }
+
+    private static Message connected(String clientId) {
+        PresenceRow row = new PresenceRow(clientId, null, "10.0.0.1:5", 1, 2, 3);
+        return PresenceEvent.of(row, null, 0).message();
+    }
+
+    private static void names(Tenant tenant, String own) {
+        assertEquals(own, tenant.ownName(tenant.fullName(own)));
+        assertNotNull(tenant.ownName(tenant.fullPattern(own)));
+        Tenant neighbor = new Tenant(tenant.name() + "x/");
+        assertNull(neighbor.ownName(tenant.fullName(own)));
+        assertNull(neighbor.ownName(tenant.fullPattern(own)));
+        String shorter = tenant.ownName(own);
+        if (shorter != null) {
+            assertEquals(own, tenant.fullName(shorter));
+        }
+        Topic topic;
+        try {
+            topic = Topic.of(own);
+        } catch (InvalidTopic _) {
+            return;
+        }
+        Topic certificate = SparkplugTopics.certificateOf(topic);
+        assertEquals(
+                certificate == null ? null : tenant.full(certificate),
+                SparkplugTopics.certificateOf(tenant.full(topic), tenant.fullClientId("c")));
     }
 
     private static <T> void row(
