@@ -8,6 +8,7 @@ import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.Arguments;
@@ -16,13 +17,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Whatever properties a dead letter has, it is readable, and rejecting it again loses nothing. */
 class RejectedMessageFuzzTest {
     static Stream<Arguments> letters() {
-        return Stream.of(RejectedMessage.Origin.values())
-                .map(
-                        origin ->
-                                new RejectedMessage(message(new byte[] {1, 1}), 5, "bad", origin)
-                                        .encode()
-                                        .properties()
-                                        .encoded())
+        Message job = message(new byte[] {1, 1});
+        Stamp withAttributes = new Stamp(5, "c", "ann", null, Map.of("a", "1:b=2", "site", ""));
+        return Stream.concat(
+                        Stream.of(RejectedMessage.Origin.values())
+                                .map(origin -> new RejectedMessage(job, 5, "bad", origin).encode()),
+                        Stream.of(withAttributes.on(job)))
+                .map(letter -> letter.properties().encoded())
                 .flatMap(bytes -> Stream.of(bytes, Arrays.copyOf(bytes, 12)))
                 .map(bytes -> Arguments.of((Object) bytes));
     }

@@ -50,6 +50,10 @@ final class AclFuzzTest {
     }
 
     private static void check(Policy rules, Subject subject) {
+        boolean connect = rules.whyConnect(subject).allowed();
+        if (connect != rules.whyConnect(subject).allowed()) {
+            throw new AssertionError("two answers on connecting");
+        }
         for (String topic : TOPICS) {
             TopicFilter filter = TopicFilter.of(topic);
             boolean subscribe = rules.whySubscribe(subject, filter, QoS.AT_MOST_ONCE).allowed();

@@ -67,6 +67,10 @@ class EmqxFuzzTest {
                 Arguments.of(
                         (Object)
                                 "% c\n{allow, {user, <<\"a\"/utf8>>}, {publish, [{qos, 0}]}, [\"a/#\", {eq, \"b\"}]}. {'deny', all}."
+                                        .getBytes(UTF_8)),
+                Arguments.of(
+                        (Object)
+                                "{allow, {ipaddr, \"10.0.0.0/8\"}, all, [\"a\"]}. {deny, {ipaddrs, [\"192.0.2.1\", \"2001:db8::/32\"]}, all, [\"#\"]}."
                                         .getBytes(UTF_8)));
     }
 
