@@ -1,9 +1,14 @@
 package io.carillon.net;
 
 import static io.carillon.net.TestClient.publish;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.carillon.config.listener.TopicPrefix;
 import io.carillon.mqtt.codec.PacketEncoder;
 import io.carillon.mqtt.codec.Side;
 import io.carillon.mqtt.packet.Disconnect;
@@ -17,8 +22,13 @@ import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.Tenant;
 import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.net.connection.Compatibility;
+import io.carillon.net.connection.ListenerInfo;
+import io.carillon.net.listen.channel.RefusalPolicy;
+import io.carillon.net.listen.limit.BusyRefusal;
 import io.carillon.net.loop.NetCount;
 import io.carillon.testing.LeakCheck;
 import io.netty.buffer.ByteBuf;
@@ -26,11 +36,14 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,6 +51,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ConnectionHandlerFuzzTest {
     private static final int CLIENTS = 60;
     private static final List<MqttVersion> VERSIONS = List.of(MqttVersion.values());
+    private static final int WITH_PREFIX = 8;
+    private static final Tenant TENANT = new Tenant("acme/");
+    private static final TopicPrefix PREFIX =
+            new TopicPrefix("acme/", List.of(new TopicPrefix.Level("acme", null, "")));
 
     @ParameterizedTest
     @ValueSource(longs = {11, 12, 13, 14, 15, 16})
@@ -47,14 +64,18 @@ final class ConnectionHandlerFuzzTest {
             TestBroker broker = new TestBroker();
             broker.sessions.sessionPresent = random.nextBoolean();
             broker.router.held = random.nextInt(4) == 0;
-            converse(broker, pieces(random, script(random, broker)));
+            converse(broker, broker.open(), pieces(random, script(random, broker)));
         }
     }
 
-    /** The first byte selects the broker's state, and how the other bytes are split. */
+    /**
+     * The first byte selects the broker's state, the listener, and how the other bytes are split.
+     */
     static Stream<Arguments> conversations() {
         return VERSIONS.stream()
-                .flatMap(version -> Stream.of(conversation(0, version), conversation(7, version)))
+                .flatMap(
+                        version ->
+                                Stream.of(0, 7, WITH_PREFIX).map(how -> conversation(how, version)))
                 .map(each -> Arguments.of((Object) each));
     }
 
@@ -94,11 +115,70 @@ final class ConnectionHandlerFuzzTest {
             int bytes = Math.min(pieceBytes, data.length - from);
             pieces.add(Unpooled.directBuffer(bytes).writeBytes(data, from, bytes));
         }
-        converse(broker, pieces);
+        boolean withPrefix = (data[0] & WITH_PREFIX) != 0;
+        converse(broker, open(broker, withPrefix), pieces);
+        if (withPrefix) {
+            broker.router.published.forEach(
+                    each -> assertNotNull(TENANT.own(each.message().topic())));
+        }
+        if (data.length > 1) {
+            for (RefusalPolicy policy : RefusalPolicy.values()) {
+                refuse(policy, Arrays.copyOfRange(data, 1, data.length));
+            }
+        }
     }
 
-    private static void converse(TestBroker broker, List<ByteBuf> pieces) {
-        EmbeddedChannel channel = broker.open().channel();
+    /** Also shows that the seeds with a prefix get past CONNECT. */
+    @ParameterizedTest
+    @EnumSource(MqttVersion.class)
+    void aTenantReceivesTheSameBytesAsAnyClient(MqttVersion version) {
+        assertArrayEquals(responses(version, false), responses(version, true));
+    }
+
+    private static byte[] responses(MqttVersion version, boolean withPrefix) {
+        TestBroker broker = new TestBroker();
+        TestClient client = open(broker, withPrefix);
+        byte[] data = conversation(0, version);
+        List<ByteBuf> pieces = new ArrayList<>();
+        for (int i = 1; i < data.length; i++) {
+            pieces.add(Unpooled.directBuffer(1).writeByte(data[i]));
+        }
+        converse(broker, client, pieces);
+        assertEquals(3, broker.router.published.size());
+        return client.bytes();
+    }
+
+    private static TestClient open(TestBroker broker, boolean withPrefix) {
+        return broker.open(
+                new ListenerInfo(
+                        "test",
+                        ListenerInfo.Transport.TCP,
+                        ListenerInfo.ClientCertificates.NONE,
+                        Compatibility.NONE,
+                        withPrefix ? PREFIX : null));
+    }
+
+    /** A full broker closes the connection, and sends a CONNACK only in response to a CONNECT. */
+    private static void refuse(RefusalPolicy policy, byte[] bytes) {
+        EmbeddedChannel channel = new EmbeddedChannel(new BusyRefusal(policy));
+        ByteBuf in = Unpooled.copiedBuffer(bytes);
+        channel.writeInbound(in);
+        assertFalse(channel.isOpen());
+        assertEquals(0, in.refCnt()); // an exception closes too, but skips the release
+        ByteBuf connack = channel.readOutbound();
+        boolean isConnect = bytes[0] == 0x10;
+        if (connack == null) {
+            assertFalse(isConnect && policy == RefusalPolicy.ALWAYS_CONNACK);
+        } else {
+            assertTrue(isConnect);
+            assertTrue(Set.of("2003009700", "20020003").contains(ByteBufUtil.hexDump(connack)));
+            connack.release();
+        }
+        assertFalse(channel.finishAndReleaseAll());
+    }
+
+    private static void converse(TestBroker broker, TestClient client, List<ByteBuf> pieces) {
+        EmbeddedChannel channel = client.channel();
         for (ByteBuf piece : pieces) {
             if (channel.isOpen()) {
                 channel.writeInbound(piece);

@@ -97,9 +97,11 @@ final class TestBroker {
     }
 
     TestClient open(ListenerInfo.Transport transport) {
+        return open(new ListenerInfo("test", transport, ListenerInfo.ClientCertificates.NONE));
+    }
+
+    TestClient open(ListenerInfo listener) {
         EmbeddedChannel channel = channels.get(clients.size());
-        ListenerInfo listener =
-                new ListenerInfo("test", transport, ListenerInfo.ClientCertificates.NONE);
         channel.pipeline().addLast(factory.newConnection(listener));
         TestClient client = new TestClient(this, channel);
         clients.add(client);

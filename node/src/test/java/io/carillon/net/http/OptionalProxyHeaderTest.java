@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-final class OptionalProxyHeaderTest {
+public final class OptionalProxyHeaderTest {
     private static final String REQUEST = "GET /health/ready HTTP/1.1\r\n\r\n";
     private static final String V2 = "\r\n\r\n\0\r\nQUIT\n";
 
@@ -40,16 +40,22 @@ final class OptionalProxyHeaderTest {
 
     private static void assertPasses(String expected, String input) {
         for (int size : List.of(1, input.length())) {
-            EmbeddedChannel channel = new EmbeddedChannel(new OptionalProxyHeader());
-            for (int at = 0; at < input.length(); at += size) {
-                channel.writeInbound(Unpooled.copiedBuffer(input, at, size, ISO_8859_1));
-            }
-            StringBuilder passed = new StringBuilder();
-            for (Object message : channel.inboundMessages()) {
-                passed.append(((ByteBuf) message).toString(ISO_8859_1));
-            }
-            channel.finishAndReleaseAll();
-            assertEquals(expected, passed.toString());
+            assertEquals(expected, passed(input, size));
         }
+    }
+
+    /** What follows the header, if the input arrives in pieces. Public for the fuzz test. */
+    public static String passed(String input, int size) {
+        EmbeddedChannel channel = new EmbeddedChannel(new OptionalProxyHeader());
+        for (int at = 0; at < input.length(); at += size) {
+            int length = Math.min(size, input.length() - at);
+            channel.writeInbound(Unpooled.copiedBuffer(input, at, length, ISO_8859_1));
+        }
+        StringBuilder passed = new StringBuilder();
+        for (Object message : channel.inboundMessages()) {
+            passed.append(((ByteBuf) message).toString(ISO_8859_1));
+        }
+        channel.finishAndReleaseAll();
+        return passed.toString();
     }
 }

@@ -1,11 +1,16 @@
 package io.carillon.net.listen;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.carillon.config.address.Network;
+import io.carillon.config.listener.ForwardingConfig;
+import io.carillon.net.listen.websocket.ForwardedClients;
 import io.carillon.net.listen.websocket.WebSocketGate;
 import io.carillon.testing.Cost;
 import io.netty.buffer.ByteBuf;
@@ -15,9 +20,13 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.DecoderException;
+import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import java.io.ByteArrayOutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -28,11 +37,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Any bytes to a WebSocket listener. Before the upgrade, none reach MQTT. After it, the frames'
- * payloads do, however they are split. An input's first byte selects the phase.
+ * payloads do, however they are split. An input's first byte selects the phase, or makes the rest
+ * the value of a reverse proxy's header.
  */
 class WebSocketFuzzTest {
     private static final int PIECE_BYTES = 7;
     private static final byte FRAMES = 1;
+    private static final byte FORWARDED = 2;
+    private static final InetSocketAddress PROXY =
+            new InetSocketAddress(InetAddress.ofLiteral("10.0.0.1"), 0);
     private static final String REQUEST =
             """
             GET /mqtt HTTP/1.1\r
@@ -54,6 +67,10 @@ class WebSocketFuzzTest {
                         ("\0" + REQUEST + "more").getBytes(US_ASCII),
                         ("\0" + REQUEST.replace("mqtt HTTP", "x HTTP")).getBytes(US_ASCII),
                         "\0POST /mqtt HTTP/1.1\r\nContent-Length: 99999\r\n\r\n".getBytes(US_ASCII),
+                        "\002192.0.2.1:80, [::1]:5, 10.0.0.2".getBytes(US_ASCII),
+                        "\002for=192.0.2.1;by=\"a,\\\"b\", For=\"[2001:db8::1]:5\", for=10.0.0.2"
+                                .getBytes(US_ASCII),
+                        "\002for=\"unclosed\\".getBytes(US_ASCII),
                         hex.parseHex("01" + "0281" + mask + "61" + "8082" + mask + "6263"),
                         hex.parseHex("01" + "8980" + mask + "8880" + mask),
                         hex.parseHex("01" + "8181" + mask + "61"),
@@ -66,8 +83,40 @@ class WebSocketFuzzTest {
     void anyBytes(byte[] data) {
         if (data.length > 0) {
             byte[] bytes = Arrays.copyOfRange(data, 1, data.length);
-            Cost.check(data.length, () -> read(data[0] == FRAMES, bytes));
+            if (data[0] == FORWARDED) {
+                Cost.check(data.length, () -> forwarded(new String(bytes, ISO_8859_1)));
+            } else {
+                Cost.check(data.length, () -> read(data[0] == FRAMES, bytes));
+            }
         }
+    }
+
+    /** Whatever a client wrote, it cannot hide the hop that a proxy appended. */
+    private static void forwarded(String value) {
+        for (ForwardingConfig.Header header : ForwardingConfig.Header.values()) {
+            String hop =
+                    header == ForwardingConfig.Header.FORWARDED
+                            ? ", proto=ws;for=\"%s:5\""
+                            : ", %s";
+            InetSocketAddress client = client(header, PROXY, value);
+            assertFalse(client.isUnresolved());
+            assertEquals(client, client(header, PROXY, value + hop.formatted("10.0.0.1")));
+            InetSocketAddress outside = client(header, PROXY, value + hop.formatted("192.0.2.7"));
+            assertEquals("192.0.2.7", outside.getHostString());
+            assertEquals(outside, client(header, outside, value));
+        }
+    }
+
+    private static InetSocketAddress client(
+            ForwardingConfig.Header header, InetSocketAddress peer, String value) {
+        HttpHeaders headers =
+                DefaultHttpHeadersFactory.headersFactory().withValidation(false).newHeaders();
+        headers.add(
+                header == ForwardingConfig.Header.FORWARDED ? "Forwarded" : "X-Forwarded-For",
+                value);
+        ForwardingConfig config =
+                new ForwardingConfig(List.of(Network.parse("10.0.0.0/8")), header);
+        return (InetSocketAddress) new ForwardedClients(config).client(peer, headers);
     }
 
     private static void read(boolean frames, byte[] bytes) {

@@ -1,12 +1,15 @@
 package io.carillon.net.listen.proxy;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.carillon.config.address.Network;
 import io.carillon.config.listener.ProxyConfig;
+import io.carillon.net.http.OptionalProxyHeaderTest;
 import io.carillon.net.listen.channel.ClientAddress;
 import io.carillon.testing.Cost;
 import io.netty.buffer.ByteBuf;
@@ -29,6 +32,7 @@ class ProxyHeaderFuzzTest {
     private static final List<Network> PROXIES = List.of(Network.parse("127.0.0.0/8"));
     private static final long TIMEOUT_MILLIS = 10_000;
     private static final int PIECE_BYTES = 7;
+    private static final int V1_BYTES_MAX = 107;
 
     private record Outcome(boolean opened, boolean closed, long refused, String who, byte[] rest) {}
 
@@ -69,6 +73,23 @@ class ProxyHeaderFuzzTest {
     void anyBeginning(byte[] data) {
         Cost.check(data.length, () -> check(new ProxyConfig(PROXIES, true), data));
         Cost.check(data.length, () -> check(new ProxyConfig(PROXIES, false), data));
+        Cost.check(data.length, () -> checkOptional(data));
+    }
+
+    /** The HTTP endpoint has its own parser, which must skip the header that a listener reads. */
+    private static void checkOptional(byte[] data) {
+        String input = new String(data, ISO_8859_1);
+        int all = Math.max(1, data.length);
+        String passed = OptionalProxyHeaderTest.passed(input, all);
+        assertEquals(passed, OptionalProxyHeaderTest.passed(input, PIECE_BYTES));
+        assertTrue(input.endsWith(passed));
+        Outcome listener = outcome(new ProxyConfig(PROXIES, false), data, all);
+        int headerBytes = data.length - listener.rest.length;
+        // A listener tolerates more in version 1: a longer line, and a line feed within it.
+        boolean isLine = headerBytes <= V1_BYTES_MAX && input.indexOf('\n') == headerBytes - 1;
+        if (listener.opened && (isLine || !input.startsWith("PROXY"))) {
+            assertEquals(input.substring(headerBytes), passed);
+        }
     }
 
     private static void check(ProxyConfig proxies, byte[] data) {
