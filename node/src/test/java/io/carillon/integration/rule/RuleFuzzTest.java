@@ -9,10 +9,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.carillon.config.sink.PublishConfig;
 import io.carillon.integration.rule.function.Kind;
 import io.carillon.integration.sink.SinkTargets;
 import io.carillon.integration.sink.api.RecordRefused;
 import io.carillon.integration.sink.api.SinkMessage;
+import io.carillon.integration.sink.publish.Outputs;
+import io.carillon.mqtt.codec.ForwardedProperties;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.UserProperties;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,16 +33,56 @@ final class RuleFuzzTest {
     private static final ObjectMapper JACKSON = new ObjectMapper();
 
     private static final List<String> KEYS =
-            List.of("values.v", "where", "forEach", "schema", "publish.payload", "publish.topic");
+            List.of(
+                    "values.v",
+                    "where",
+                    "forEach",
+                    "schema",
+                    "publish.payload",
+                    "publish.topic",
+                    "publish.qos",
+                    "publish.retain",
+                    "publish.properties.p",
+                    Outputs.HOPS);
 
     /** A digit that selects the key, its value, a line feed and the payload. */
     @FuzzTest
     void anyDefinition(byte[] data) {
         int end = new String(data, ISO_8859_1).indexOf('\n');
         if (end > 0) {
-            String key = KEYS.get(Math.floorMod(data[0], KEYS.size()));
+            String key = KEYS.get(Math.floorMod(data[0] - '0', KEYS.size()));
             byte[] payload = Arrays.copyOfRange(data, end + 1, data.length);
-            check(key, new String(data, 1, end - 1, UTF_8), payload);
+            String value = new String(data, 1, end - 1, UTF_8);
+            if (key.equals(Outputs.HOPS)) {
+                checkHops(value, payload);
+            } else {
+                check(key, value, payload);
+            }
+        }
+    }
+
+    /** Whatever count a publisher claims, an output has one valid count, so that loops stop. */
+    private static void checkHops(String claimed, byte[] payload) {
+        if (claimed.contains("\0") || claimed.length() > 10_000) {
+            return; // not a valid property
+        }
+        PublishConfig config =
+                (PublishConfig) assertDoesNotThrow(() -> TestRules.of()).sink().target();
+        SinkMessage input = TestRules.message(payload, UserProperties.of(Outputs.HOPS, claimed));
+        Message output;
+        try {
+            output = Outputs.render(config, input).message();
+        } catch (RecordRefused _) {
+            assertTrue(Integer.parseInt(claimed) >= Outputs.HOPS_MAX, claimed);
+            return;
+        }
+        List<UserProperties.Pair> pairs =
+                ForwardedProperties.of(output.properties()).users().pairs();
+        assertEquals(1, pairs.size());
+        int hops = Integer.parseInt(pairs.getFirst().value());
+        assertTrue(hops >= 1 && hops <= Outputs.HOPS_MAX, claimed);
+        if (claimed.matches("\\d")) {
+            assertEquals(Integer.parseInt(claimed) + 1, hops);
         }
     }
 
@@ -79,7 +125,10 @@ final class RuleFuzzTest {
     private static List<String> outputs(TestRules rule, byte[] payload) throws RecordRefused {
         List<String> bodies = new ArrayList<>();
         for (SinkMessage output : rule.rule().apply(TestRules.message(payload)).outputs()) {
-            bodies.add(new String(SinkTargets.preview(rule.sink(), output).body(), UTF_8));
+            var preview = SinkTargets.preview(rule.sink(), output);
+            String property = preview.details().getOrDefault("property.p", "");
+            assertTrue(property.codePoints().noneMatch(Topic::isDisallowed), property);
+            bodies.add(new String(preview.body(), UTF_8));
         }
         return bodies;
     }

@@ -70,9 +70,12 @@ record TestRules(SinkConfig sink, SinkRule rule) {
     }
 
     static SinkMessage message(byte[] payload) {
+        return message(payload, UserProperties.of("unit", "C"));
+    }
+
+    static SinkMessage message(byte[] payload, UserProperties users) {
         ForwardedProperties properties =
-                new ForwardedProperties(
-                        false, "text/json", null, null, UserProperties.of("unit", "C"));
+                new ForwardedProperties(false, "text/json", null, null, users);
         Message stamped =
                 new Stamp(
                                 ARRIVAL.toEpochMilli(),
