@@ -2,10 +2,12 @@ package io.carillon.admission;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.carillon.auth.Identity;
 import io.carillon.record.Principal;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
@@ -18,6 +20,7 @@ final class PrincipalsFuzzTest {
                         "ops\n\0s\n\0gdev\n\0ltcp\n\0p",
                         "\0ta/#\0b",
                         "\0t#/\0",
+                        "\0asite=a=b\n\0atenant=x\n\0utenant=y\n\0u=\n\0anone",
                         "\0x\n\0h$stream/s/#")
                 .map(each -> Arguments.of((Object) each.getBytes(UTF_8)));
     }
@@ -31,5 +34,15 @@ final class PrincipalsFuzzTest {
         boolean restricted =
                 facts.stream().anyMatch(fact -> fact.startsWith("\0t") || fact.equals("\0x"));
         assertEquals(restricted, client.grant().subscribe() != null);
+        Map<String, String> attributes = new Principal("ana", facts).attributes();
+        assertTrue(attributes.keySet().containsAll(client.grant().attributes().keySet()));
+        attributes.forEach(
+                (name, value) -> {
+                    // The stored user's attribute takes precedence over the login's.
+                    String stored = Principal.USER_ATTRIBUTE + name + "=";
+                    boolean isStored = facts.stream().anyMatch(fact -> fact.startsWith(stored));
+                    String start = isStored ? stored : Principal.ATTRIBUTE + name + "=";
+                    assertTrue(facts.contains(start + value), name);
+                });
     }
 }

@@ -130,6 +130,19 @@ class RowsFuzzTest {
                         seed(
                                 CHUNK,
                                 ChunkRows.encode(new Chunk(1, 9, entries, new int[] {0, 1, 0, 0}))),
+                        seed(
+                                CHUNK,
+                                ChunkRows.encode(
+                                        new Chunk(1, 0, entries, new int[4], Bypass.OPEN))),
+                        seed(
+                                CHUNK,
+                                ChunkRows.encode(
+                                        new Chunk(
+                                                1,
+                                                0,
+                                                entries,
+                                                new int[4],
+                                                Bypass.EXCEPT_STATUSES))),
                         seed(BLOCK, ChunkRows.encode(List.of(MESSAGE, MESSAGE))),
                         seed(BLOCK, ChunkRows.encode(List.of(describedMessage()))),
                         seed(
@@ -184,7 +197,7 @@ class RowsFuzzTest {
             case SUBSCRIPTION ->
                     same(row, bytes -> Rows.decodeSubscriptionRow(FILTER, bytes), Rows::encode);
             case SESSION -> same(row, bytes -> Rows.decodeSession(7, bytes), Rows::encode);
-            case CHUNK -> sameBytes(row, RowsFuzzTest::chunk, ChunkRows::encode);
+            case CHUNK -> chunkAndBypass(row);
             case BLOCK -> block(row);
             case QUEUE -> sameBytes(row, ChunkRows::decodeState, ChunkRows::encode);
             case INBOUND -> same(row, Rows::decodeInbound, Rows::encode);
@@ -230,6 +243,18 @@ class RowsFuzzTest {
         for (Message each : read == null ? List.<Message>of() : read) {
             assertArrayEquals(each.topic().name().getBytes(UTF_8), each.topic().utf8());
             assertNotNull(ForwardedProperties.of(each.properties())); // as the admin API does
+        }
+    }
+
+    private static void chunkAndBypass(byte[] row) {
+        sameBytes(row, RowsFuzzTest::chunk, ChunkRows::encode);
+        // A queue is loaded from the bypass alone, so it is read even if the entries are corrupt.
+        Bypass bypass = readable(row, ChunkRows::decodeBypass);
+        Chunk read = readable(row, RowsFuzzTest::chunk);
+        if (read != null) {
+            assertNotNull(bypass);
+            Chunk whole = new Chunk(1, 0, read.entries(), read.numbers(), bypass);
+            assertEquals(bypass, ChunkRows.decodeBypass(ChunkRows.encode(whole)));
         }
     }
 
