@@ -13,6 +13,7 @@ import io.carillon.auth.password.PasswordHash;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.ConfigException;
 import io.carillon.config.ConfigReader;
+import io.carillon.config.listener.TopicPrefix;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
@@ -50,6 +51,14 @@ public record Imported(ImportPlan plan, Path folder) {
         return new ConfigReader(Map.of(), "host")
                 .read(Optional.of(folder.resolve("carillon.yaml")), List.of())
                 .config();
+    }
+
+    /** The topic prefixes of the listeners that have one. */
+    public List<String> topicPrefixes() throws ConfigException {
+        return config().listeners().values().stream()
+                .flatMap(listener -> listener.access().topicPrefix().stream())
+                .map(TopicPrefix::text)
+                .toList();
     }
 
     /** Runs {@code --check} and starts a node, with each listener on a free port. */

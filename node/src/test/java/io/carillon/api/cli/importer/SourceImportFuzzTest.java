@@ -1,6 +1,7 @@
 package io.carillon.api.cli.importer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
@@ -9,27 +10,38 @@ import com.google.gson.JsonPrimitive;
 import io.carillon.api.cli.connect.Problem;
 import io.carillon.api.cli.importer.emqx.EmqxImport;
 import io.carillon.api.cli.importer.mosquitto.MosquittoImport;
+import io.carillon.api.v1.ImportResult.Outcome;
+import io.carillon.config.ConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Any path or query of another broker's auth source is imported, or rejected with a cause. */
+/**
+ * Any path or query of another broker's auth source is imported, or rejected with a cause. So is
+ * any mount point or ALPN protocol of Mosquitto, and a node can read the result.
+ */
 final class SourceImportFuzzTest {
     @TempDir static Path folder;
 
     static Stream<byte[]> inputs() {
-        return Stream.of("/acl?u=${username}&t=%t", "SELECT h FROM u WHERE n = $1 AND a = $2", "${")
+        return Stream.of(
+                        "/acl?u=${username}&t=%t",
+                        "SELECT h FROM u WHERE n = $1 AND a = $2",
+                        "${",
+                        "site/a/",
+                        "x-amzn-mqtt-ca")
                 .map(each -> each.getBytes(UTF_8));
     }
 
     @MethodSource("inputs")
     @FuzzTest
-    void anyValue(byte[] data) throws IOException {
+    void anyValue(byte[] data) throws IOException, ConfigException {
         String value = new String(data, UTF_8).replaceAll("\\R", " ");
         Path emqx =
                 Files.writeString(
@@ -72,6 +84,44 @@ auth_opt_pg_aclquery %1$s
             assertNotNull(MosquittoImport.read(folder, List.of(), Set.of(), ""));
         } catch (Problem e) {
             assertFalse(e.getMessage().isBlank());
+        }
+        mountPointAndAlpn(value);
+    }
+
+    private static void mountPointAndAlpn(String value) throws IOException, ConfigException {
+        Imported mounted = mosquitto("mount_point " + value);
+        if (mounted != null && !value.isBlank()) {
+            assertEquals(1, mounted.topicPrefixes().size());
+        }
+        Imported bridged =
+                mosquitto(
+                        """
+                        connection b
+                        address a.invalid:8883
+                        topic a out
+                        bridge_tls_use_os_certs true
+                        bridge_alpn\s"""
+                                + value);
+        if (bridged != null) {
+            assertEquals(Set.of("b"), bridged.config().bridges().keySet());
+        }
+    }
+
+    /** Null if the import is refused. */
+    private static @Nullable Imported mosquitto(String options) throws IOException {
+        Files.writeString(
+                folder.resolve("mosquitto.conf"),
+                "allow_anonymous true\nlistener 1883\n" + options);
+        Files.deleteIfExists(folder.resolve("out/carillon.yaml"));
+        try {
+            Imported imported =
+                    Imported.write(
+                            MosquittoImport.read(folder, List.of(), Set.of(), ""),
+                            folder.resolve("out"));
+            return imported.names(Outcome.REFUSED, "setting").isEmpty() ? imported : null;
+        } catch (Problem e) {
+            assertFalse(e.getMessage().isBlank());
+            return null;
         }
     }
 }
