@@ -17,6 +17,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SinkConfigTest {
     private static final String HEAD = "sinks:\n  s:\n    topics: a/#\n";
 
+    @Test
+    void aRuleWhoseOutputTopicMayBeEmptyIsNoLoop() {
+        assertEquals(
+                List.of(),
+                Configs.problems("sinks: {s: {topics: /t, publish: {topic: '${topic[0]}'}}}"));
+    }
+
+    @Test
+    void anEmptyOutputTopicIsAProblem() {
+        List<String> problems = Configs.problems(HEAD + "    publish: {topic: ''}");
+        assertTrue(problems.toString().contains("publish"), problems::toString);
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '~',

@@ -27,7 +27,8 @@ public final class RuleLoops {
      */
     private record Rule(String name, List<String> filters, Template topic) {
         boolean reads(String topic) {
-            return filters.stream().anyMatch(filter -> TopicSets.matches(filter, topic));
+            return !topic.isEmpty()
+                    && filters.stream().anyMatch(filter -> TopicSets.matches(filter, topic));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.carillon.api.cli.importer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -8,6 +10,7 @@ import java.util.stream.Stream;
 
 /** Turns the mount points of listeners into topic prefixes, which make their clients tenants. */
 public final class TopicPrefixes {
+    private static final int LEVEL_BYTES_MAX = 256;
     private static final Pattern LEVEL =
             Pattern.compile(
                     "[^${}+#\\p{Cntrl}]{0,60}(\\$\\{(username|clientid|attr\\.[\\w-]{1,64})}[^${}+#\\p{Cntrl}]{0,60})?");
@@ -22,8 +25,13 @@ public final class TopicPrefixes {
     public static boolean isValid(String prefix) {
         return prefix.endsWith("/")
                 && prefix.length() > 1
-                && Stream.of(prefix.split("/", -1))
-                        .allMatch(level -> LEVEL.matcher(level).matches());
+                && prefix.equals(prefix.strip())
+                && !prefix.matches("(?s).*[\\p{Cc}\\p{IsNoncharacter_Code_Point}].*")
+                && Stream.of(prefix.split("/", -1)).allMatch(TopicPrefixes::isValidLevel);
+    }
+
+    private static boolean isValidLevel(String level) {
+        return LEVEL.matcher(level).matches() && level.getBytes(UTF_8).length <= LEVEL_BYTES_MAX;
     }
 
     /**

@@ -31,6 +31,19 @@ class RuleSqlFuzzTest {
                         "SELECT clientid AS p.a FROM t|${p}|readings|k.${topic}",
                         "SELECT * FROM t|${payload}|https://b.invalid:8443/a b/${clientid}?t=${topic}#x",
                         "SELECT * FROM t|1|t/${client_attrs.site}/${username}/",
+                        "SELECT * FROM t|1|out|a/b",
+                        "SELECT * FROM t|[{qos}",
+                        "SELECT * FROM t| {qos}",
+                        "SELECT * FROM t|1|http://b.invalid:99999",
+                        "SELECT * FROM t|1|http://[:]",
+                        "SELECT * FROM t|1| ",
+                        "SELECT * FROM t|1|a\0b",
+                        "SELECT * FROM t|1|a\u0085/",
+                        "SELECT * FROM t|1|"
+                                + "\u20ac".repeat(60)
+                                + "${clientid}"
+                                + "\u20ac".repeat(60)
+                                + "/",
                         "SELECT " + "(".repeat(5_000),
                         "SELECT 1" + " + 1".repeat(5_000) + " AS a FROM t",
                         "SELECT topic AS a" + ", a + a AS a".repeat(60) + " FROM t",

@@ -4,6 +4,8 @@ import com.google.gson.JsonObject;
 import io.carillon.api.cli.importer.Json;
 import io.carillon.api.cli.importer.SourceSettings;
 import io.carillon.api.cli.importer.emqx.sql.Untranslatable;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,7 +30,7 @@ final class HttpAction {
         JsonObject parameters = action.parameters();
         String given = Json.text(action.connector(), "url").strip();
         Matcher url = URL.matcher(given.contains("://") ? given : "http://" + given);
-        if (!url.matches()) {
+        if (!url.matches() || !isValid(url.group(1))) {
             throw Untranslatable.unsupported("a URL without a fixed host, or with a user");
         }
         String path = join(Objects.toString(url.group(2), ""), Json.text(parameters, "path"));
@@ -53,6 +55,14 @@ final class HttpAction {
                     sink.templates().body(body.isEmpty() ? "${.}" : body, "undefined"));
         }
         headers(action, sink);
+    }
+
+    private static boolean isValid(String origin) {
+        try {
+            return new URI(origin).getPort() <= 65_535;
+        } catch (URISyntaxException _) {
+            return false;
+        }
     }
 
     /** Percent-encodes the characters that EMQX sends although a URL may not contain them. */

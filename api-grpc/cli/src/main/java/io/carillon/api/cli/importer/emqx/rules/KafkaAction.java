@@ -27,8 +27,14 @@ final class KafkaAction {
         if (topic.isEmpty()) {
             throw Untranslatable.unsupported("a Kafka action without a topic");
         }
+        String[] parts = Templates.split(topic);
+        for (int i = 0; i < parts.length; i += 2) {
+            if (!parts[i].matches("[\\w.-]*")) {
+                throw Untranslatable.unsupported("the Kafka topic '" + topic + "'");
+            }
+        }
         sink.set("kafka.topic", templates.value(topic));
-        sink.set("kafka.key", templates.value(Action.text(message, "key", "${.clientid}")));
+        sink.set("kafka.key", key(templates.value(Action.text(message, "key", "${.clientid}"))));
         sink.set("kafka.value", templates.body(Action.text(message, "value", "${.}"), ""));
         sink.set("kafka.tombstones", false);
         if (!Action.text(message, "timestamp", "${.timestamp}")
@@ -42,6 +48,11 @@ final class KafkaAction {
         authentication(action, sink);
         sink.differs(
                 "the key selects the partition; the sink uses transactions and the topic carillon-positions, which Kafka's ACLs must allow");
+    }
+
+    /** Escapes a leading bracket, or the sink would read the key as JSON. */
+    private static String key(String template) {
+        return template.strip().replaceFirst("^([{\\[])", "\\${\"$1\"}");
     }
 
     private static void headers(JsonObject parameters, Sink sink) {

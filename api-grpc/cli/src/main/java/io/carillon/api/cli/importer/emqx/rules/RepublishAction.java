@@ -19,7 +19,8 @@ final class RepublishAction {
         JsonObject arguments = action.parameters();
         Templates templates = sink.templates();
         String topic = Json.text(arguments, "topic");
-        if (topic.isEmpty()
+        if (topic.isBlank()
+                || topic.contains("\0")
                 || Filters.hasWildcard(topic)
                 || topic.matches("\\$(SYS|delayed|share|stream)/.*")) {
             throw Untranslatable.unsupported("republishing to '" + topic + "'");

@@ -156,7 +156,7 @@ public record Templates(Struct output, Set<String> differences) {
                 return json(parts, quoted, missing);
             }
         }
-        String text = text(template, missing);
+        String text = text(template, missing).stripLeading();
         // Escape a leading bracket, or the sink would read the template as JSON.
         return text.startsWith("{") || text.startsWith("[")
                 ? "${\"" + text.charAt(0) + "\"}" + text.substring(1)
