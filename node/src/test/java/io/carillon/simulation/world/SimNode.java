@@ -24,6 +24,7 @@ import io.netty.channel.ChannelHandler;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -49,6 +50,10 @@ public final class SimNode {
 
     final SimCluster cluster;
     private final World world;
+
+    /** The length of each pause, by its end. */
+    private final NavigableMap<Long, Long> pauses = new TreeMap<>();
+
     private final int number;
     private final SimDisk disk;
     private final Map<String, String> settings;
@@ -250,7 +255,14 @@ public final class SimNode {
     public void pause(long millis) {
         if (process != null) {
             process.pause(millis);
+            pauses.put(world.now() + millis, millis);
         }
+    }
+
+    /** The length of the pause that ended within that interval, or 0. */
+    public long pauseThatEnded(long fromMillis, long toMillis) {
+        return pauses.subMap(fromMillis, true, toMillis, true).values().stream()
+                .reduce(0L, Math::max);
     }
 
     /** The number of lanes, including the cluster loop; 0 while it is down. */

@@ -4,12 +4,14 @@ import io.carillon.mqtt.packet.Message;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Connection;
 import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.Degradation;
 import io.carillon.simulation.random.history.Delivery;
 import io.carillon.simulation.random.history.Excuse;
 import io.carillon.simulation.random.history.Findings;
 import io.carillon.simulation.random.history.Obligation;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.history.Timeline;
 
 /**
  * Checks that an MQTT 5.0 client gets each message's properties unchanged, and its remaining
@@ -50,6 +52,8 @@ public record PropertyCheck(RunContext run, Findings findings, Client client) {
             long slack = ROUNDING_MILLIS + 2 * run.health.clockError(delivery.at);
             long latest =
                     Math.max(Math.min(sent.acceptedBy(), delivery.at) + interval, delivery.at);
+            long paused =
+                    connection.node.pauseThatEnded(delivery.at - Timeline.SLOT_MILLIS, delivery.at);
             findings.owe(Obligation.MESSAGE_EXPIRY)
                     .unless(!connection.link.isCalm(delivery.at, delivery.at), Excuse.CLIENT_LINK)
                     // The interval was encoded before the packet waited for this slow client.
@@ -58,6 +62,9 @@ public record PropertyCheck(RunContext run, Findings findings, Client client) {
                                     && client.options.processingMillis > 0,
                             Excuse.CLIENT_LINK)
                     .unless(sent.transmissions > 1, Excuse.RACE)
+                    .degradesIf(
+                            expiresAt > latest && expiresAt < latest + slack + paused,
+                            Degradation.LATE_EXPIRY)
                     .require(
                             expiresAt > sent.sentAt + interval - slack
                                     && expiresAt < latest + slack,

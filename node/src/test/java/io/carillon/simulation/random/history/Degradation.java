@@ -13,6 +13,8 @@ public enum Degradation {
     LATE_RETAINED_REPLAY,
     LATE_WILL,
     LATE_PRESENCE,
+    /** A node froze between encoding a message's remaining expiry interval and sending it. */
+    LATE_EXPIRY,
     CONNECT_REFUSED,
     DISCONNECTED,
     /** A PUBLISH or SUBSCRIBE got an error. */
