@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
@@ -258,6 +259,27 @@ class StatusOrderTest {
         jobs(27);
         drain(worker);
         assertEquals(29, worker.numbers.stream().filter(it -> it >= JOB).count());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"reject-new", "drop-oldest"})
+    void expiredQos0MessagesLeaveNoRoomBeyondTheLimit(String policy) {
+        start(Map.of("mqtt.queue.maxMessages", "30", "mqtt.queue.policy", policy));
+        ScriptedDevice worker = stalledDashboard(false);
+        jobs(2).publish("state", AT_LEAST_ONCE, true, 4, ONLINE);
+        bed.step(100);
+        ScriptedDevice sensor =
+                new ScriptedDevice(bed.world(), bed.machine(leader), "sensor", true, 0, 1);
+        long expiresAt = bed.clock().millis() + 2_000;
+        Message status =
+                new Message(Topic.of("state"), new byte[4], MessageProperties.NONE, expiresAt);
+        for (int i = 0; i < 5; i++) {
+            sensor.send(new Publish(status, AT_MOST_ONCE, true, false, 0));
+        }
+        bed.step(20_000);
+        jobs(40);
+        drain(worker);
+        assertEquals(30, worker.numbers.size());
     }
 
     @Test

@@ -48,6 +48,9 @@ public final class RecentReplays {
             return List.of();
         }
         int checksum = RetainedConflicts.checksum(write);
-        return clients.keySet().stream().filter(id -> clients.get(id) != checksum).toList();
+        return clients.entrySet().stream()
+                .filter(each -> each.getValue() != checksum)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 }
