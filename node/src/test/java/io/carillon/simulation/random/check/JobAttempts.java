@@ -9,6 +9,7 @@ import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Connection;
 import io.carillon.simulation.random.client.Connection.End;
 import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.Degradation;
 import io.carillon.simulation.random.history.Excuse;
 import io.carillon.simulation.random.history.Findings;
 import io.carillon.simulation.random.history.Health;
@@ -179,7 +180,23 @@ public final class JobAttempts {
                                                     && each.deadlines.endedBy() >= job.sentAt)
                             .count();
         }
+        long overdue =
+                workers.stream()
+                        .flatMap(each -> each.connections.stream())
+                        .filter(
+                                each ->
+                                        each.overdueAt <= attempt.at
+                                                && each.deadlines.endedBy() >= job.sentAt
+                                                && run.faultPeriods.touch(
+                                                        each.overdueAt,
+                                                        Math.min(
+                                                                attempt.at,
+                                                                each.deadlines.endedBy())))
+                        .count();
         findings.owe(Obligation.JOB_ATTEMPTS)
+                .degradesIf(
+                        attempt.count() <= 1 + Math.min(failures + overdue, deliveriesMax),
+                        Degradation.LATE_WORKER_TIMEOUT)
                 .require(
                         attempt.count() <= 1 + Math.min(failures, deliveriesMax),
                         attempt.worker,

@@ -15,6 +15,8 @@ public enum Degradation {
     LATE_PRESENCE,
     /** A node froze between encoding a message's remaining expiry interval and sending it. */
     LATE_EXPIRY,
+    /** A worker's jobs failed by ackTimeout, but the worker was disconnected only later. */
+    LATE_WORKER_TIMEOUT,
     CONNECT_REFUSED,
     DISCONNECTED,
     /** A PUBLISH or SUBSCRIBE got an error. */
