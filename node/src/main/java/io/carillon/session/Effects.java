@@ -38,7 +38,7 @@ public interface Effects {
         return false;
     }
 
-    /** Whether an entry must stay queued, because its client may never have had the permission. */
+    /** Whether an entry must stay queued unsent, although its client may have no right to it. */
     default boolean isUnverified(Queued queued) {
         return false;
     }

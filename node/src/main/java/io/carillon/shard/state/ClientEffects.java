@@ -1,5 +1,6 @@
 package io.carillon.shard.state;
 
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.DeliveryProperties;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Packet;
@@ -124,12 +125,24 @@ public final class ClientEffects implements Effects {
 
     @Override
     public boolean isForfeited(Queued queued) {
-        return client.subscriber != null && client.subscriber.access().isForfeited(queued);
+        return client.subscriber != null
+                && client.subscriber.access().isForfeited(queued)
+                && !mayMove(queued);
     }
 
     @Override
     public boolean isUnverified(Queued queued) {
-        return client.subscriber != null && client.subscriber.access().isUnverified(queued);
+        DurableSubscriber queue = client.subscriber;
+        return queue != null
+                && (queue.access().isUnverified(queued)
+                        || (mayMove(queued) && queue.access().isForfeited(queued)));
+    }
+
+    /** A group's message is withheld until the next sweep offers it to the other members. */
+    private boolean mayMove(Queued queued) {
+        return queued.sharedFilter() != null
+                && queued.qos().acknowledged()
+                && shard.settings().features().allows(Capability.WITHHELD_MESSAGES);
     }
 
     @Override

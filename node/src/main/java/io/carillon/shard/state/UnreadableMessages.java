@@ -116,7 +116,10 @@ public final class UnreadableMessages {
                             entry, () -> outbox.remove(entry, QueueExit.MOVED, effects()))) {
                 continue;
             }
-            if (forfeited && isRemovable(entry)) {
+            // Without all routes, this node may not know the member that can read it.
+            if (forfeited
+                    && isRemovable(entry)
+                    && (!movable || shard.publisher().get().isInSync())) {
                 drop(entry);
             } else {
                 skipped |= forfeited || movable;

@@ -70,6 +70,33 @@ final class PermittedMemberTest {
         assertEquals(Stream.concat(between.stream(), after.stream()).toList(), sorted(bob));
     }
 
+    /** The long backlog delays the next sweep until after the reconnect. */
+    @Test
+    void aMemberThatReconnectsDropsNoMessageThatAnotherMayRead() throws IOException {
+        AccessBench bench =
+                new AccessBench(
+                        directory,
+                        false,
+                        Map.of(
+                                "acl.withholdTimeout",
+                                "3s",
+                                "mqtt.queue.maxMessages",
+                                10_000,
+                                "mqtt.sessions.offlineInMemory",
+                                10));
+        bench.allow("ann", "t/#");
+        Reader ann = bench.subscribe("ann", false, GROUP).disconnect();
+        List<Integer> owed = bench.publish(5_000, "t/bob");
+        bench.allow("ann");
+        bench.run(1_500);
+        Reader bob = bench.subscribe("bob", false, GROUP);
+        ann.connect();
+        bench.run(30_000);
+        assertEquals(List.of(), ann.got);
+        assertEquals(owed.size(), bob.got.size());
+        assertEquals(owed, sorted(bob));
+    }
+
     @Test
     void aHandoverPassesWhatNoMemberMayRead() throws IOException {
         AccessBench bench = new AccessBench(directory, false, Map.of());
