@@ -182,7 +182,7 @@ final class ClusterProtocols {
                         leaderships.leaderTable(),
                         scaling::counted);
         readiness = gateByLease();
-        drain = new Drain(settings, sender, readiness, scaling);
+        drain = new Drain(settings, sender, readiness, scaling, host.store());
         health =
                 new HealthProtocol(
                         host,

@@ -5,8 +5,10 @@ import io.carillon.cluster.link.message.Reliability;
 import io.carillon.cluster.messaging.PeerMessageType;
 import io.carillon.cluster.messaging.PeerSender;
 import io.carillon.cluster.ownership.DrainReport;
+import io.carillon.cluster.ownership.DrainSettings;
 import io.carillon.cluster.protocol.LeadershipHandover;
 import io.carillon.cluster.scaling.Scaling;
+import io.carillon.storage.Store;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -16,13 +18,22 @@ import org.jspecify.annotations.Nullable;
  * loop.
  */
 final class Drain {
+    private static final DrainSettings NO_WAIT = new DrainSettings(0, 1, 1);
+
+    private final Store store;
     private final CoreSettings settings;
     private final PeerSender sender;
     private final ReadinessMonitor readiness;
     private final Scaling scaling;
     private @Nullable LeadershipHandover handover;
 
-    Drain(CoreSettings settings, PeerSender sender, ReadinessMonitor readiness, Scaling scaling) {
+    Drain(
+            CoreSettings settings,
+            PeerSender sender,
+            ReadinessMonitor readiness,
+            Scaling scaling,
+            Store store) {
+        this.store = store;
         this.settings = settings;
         this.sender = sender;
         this.readiness = readiness;
@@ -46,7 +57,8 @@ final class Drain {
         }
         scaling.stop();
         sender.broadcast(Reliability.KEPT, PeerMessageType.LEAVING, new byte[0]);
-        return handover.all(settings.drain());
+        // A failed store has stopped its replicas, so no transfer would complete.
+        return handover.all(store.failure() == null ? settings.drain() : NO_WAIT);
     }
 
     void clients(int perSecond) {
