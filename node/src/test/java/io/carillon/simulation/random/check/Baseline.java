@@ -156,7 +156,11 @@ public final class Baseline {
                         "cursors open");
             }
             // Leaders and peers have timers, and their numbers may have changed.
-            if (node.pendingTimers() > timers + 4L * run.plan.shards() + 4L * run.nodes.size()) {
+            if (node.pendingTimers()
+                    > timers
+                            + 4L * run.plan.shards()
+                            + 4L * run.nodes.size()
+                            + addedPartitions(node)) {
                 findings.report(
                         Check.BASELINE,
                         node,
@@ -166,6 +170,13 @@ public final class Baseline {
                         node.pendingTimers());
             }
         }
+    }
+
+    /** A node that reads a stream has a long poll, and so a timer, for each partition. */
+    private static int addedPartitions(SimNode node) {
+        return node.core().shards().features().streams().grown().stream()
+                .mapToInt(each -> each.layout().partitions() - each.id().partitions())
+                .sum();
     }
 
     /** Counts the dead-letter queues. A partition gets one with its first dead letter. */
