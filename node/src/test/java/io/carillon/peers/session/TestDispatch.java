@@ -149,7 +149,7 @@ final class TestDispatch implements ShardRouter {
                     new ShardMessage(
                             publication,
                             new ShardMessage.Purpose.Matching(),
-                            new ShardMessage.Order(sender, entry.number, first));
+                            new ShardMessage.Order(sender, entry.number, first, false));
             way.underWay.add(
                     () ->
                             leader.shardLoop.execute(
