@@ -59,7 +59,7 @@ public sealed interface PeerMessage
 
         /** Returns its position in the sender's stream, or null if it is sent at most once. */
         public ShardMessage.@Nullable Order order(long sender) {
-            return number == 0 ? null : new ShardMessage.Order(sender, number, first, again);
+            return number == 0 ? null : new ShardMessage.Order(sender, number, first);
         }
 
         /**

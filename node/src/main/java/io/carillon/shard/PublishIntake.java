@@ -162,9 +162,6 @@ final class PublishIntake {
             arrival.respond(repeat || shard.trie().templates().isEmpty() ? STORED : NO_SUBSCRIBERS);
         } else {
             admit(arrival);
-            if (matching && publication.retain() && order != null && order.again()) {
-                queues.bridged().resent(publication.message(), arrival.targets);
-            }
         }
     }
 

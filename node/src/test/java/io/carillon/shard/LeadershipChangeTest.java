@@ -660,7 +660,7 @@ class LeadershipChangeTest {
         Publication publication =
                 TestNode.publication(TOPIC.name(), "x", QoS.EXACTLY_ONCE, false)
                         .with(new PublishSequence(7, 1, true));
-        ShardMessage.Order order = new ShardMessage.Order(-5, 1, 1, false);
+        ShardMessage.Order order = new ShardMessage.Order(-5, 1, 1);
         shards.submit(
                 0,
                 new ShardMessage(publication, new ShardMessage.Purpose.Member(group), order),
@@ -730,7 +730,7 @@ class LeadershipChangeTest {
                         sequence,
                         null,
                         Publication.Source.PUBLISHER);
-        ShardMessage.Order order = new ShardMessage.Order(-5, number, number, false);
+        ShardMessage.Order order = new ShardMessage.Order(-5, number, number);
         shards.submit(
                 0,
                 new ShardMessage(publication, new ShardMessage.Purpose.Matching(), order),

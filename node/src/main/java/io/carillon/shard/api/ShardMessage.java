@@ -63,7 +63,6 @@ public record ShardMessage(
      * @param sender the incarnation's ID, negative and unique
      * @param number consecutive, from 1
      * @param first the lowest unacknowledged number, at which a new leader starts
-     * @param again true if it was sent before, usually to the former leader
      */
-    public record Order(long sender, long number, long first, boolean again) {}
+    public record Order(long sender, long number, long first) {}
 }

@@ -21,7 +21,6 @@ import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.topic.Targets;
 import io.carillon.topic.TopicSets;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,9 +55,6 @@ public final class BridgedRetained {
 
     /** The topics that are being read. A newer entry removes its topic. */
     private final Map<Key, CompletableFuture<Boolean>> reading = new HashMap<>(0);
-
-    /** The resent writes that await their comparison. A newer entry removes its topic. */
-    private final Map<Key, Message> resent = new HashMap<>(0);
 
     BridgedRetained(ShardContext shard, SendScheduler scheduler) {
         this.shard = shard;
@@ -151,35 +147,6 @@ public final class BridgedRetained {
         }
     }
 
-    /**
-     * Compares a resent write with the store. The former leader may have queued a later value, of
-     * which this one knows nothing.
-     */
-    public void resent(Message write, Targets targets) {
-        targets.forEach(
-                target -> {
-                    if (target.subscriber() instanceof DurableSubscriber bridge
-                            && bridge.kind() == QueueKind.BRIDGE
-                            && resent.size() < READING_MAX) {
-                        resent.put(key(bridge, write.topic()), write);
-                        Runnable read =
-                                () ->
-                                        shard.readRetained(
-                                                write.topic(), row -> compare(bridge, write, row));
-                        shard.routeAnnouncer().await(shard.number(), () -> shard.later(read));
-                    }
-                });
-    }
-
-    private void compare(DurableSubscriber bridge, Message write, @Nullable Message row) {
-        Message stored = row == null ? Message.of(write.topic(), new byte[0]) : row;
-        if (resent.remove(key(bridge, write.topic()), write)
-                && !Arrays.equals(stored.payload(), write.payload())
-                && (row != null || !write.expired(shard.now()))) {
-            correct(bridge, stored);
-        }
-    }
-
     private boolean hasUnsentMarker(Key key, Outbox outbox) {
         return changed.getOrDefault(key, CURRENT) >= Math.max(outbox.sentSeq(), outbox.oldestSeq());
     }
@@ -213,7 +180,6 @@ public final class BridgedRetained {
 
     private void remember(Key key, long position) {
         changed.putLast(key, position);
-        resent.remove(key);
         if (changed.size() > TOPICS_MAX) {
             changed.pollFirstEntry();
         }

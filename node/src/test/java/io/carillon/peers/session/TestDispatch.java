@@ -149,7 +149,7 @@ final class TestDispatch implements ShardRouter {
                     new ShardMessage(
                             publication,
                             new ShardMessage.Purpose.Matching(),
-                            new ShardMessage.Order(sender, entry.number, first, false));
+                            new ShardMessage.Order(sender, entry.number, first));
             way.underWay.add(
                     () ->
                             leader.shardLoop.execute(

@@ -3,11 +3,7 @@ package io.carillon.simulation.bridge;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.metrics.Metric;
-import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.record.PublishSequence;
-import io.carillon.shard.api.Publication;
-import io.carillon.shard.api.ShardMessage;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.world.SimNode;
@@ -351,36 +347,6 @@ final class RetainedStateTest {
         sites.link.cut(0);
         assertBothRetain(List.of(command));
         assertEquals(List.of(command, command), Sites.received(sites.device));
-    }
-
-    /** The store has the later value of two, and the former leader has queued only that one. */
-    @Test
-    void aWriteThatIsResentToANewLeaderDoesNotStayBehindTheBridge() {
-        sites.edge.set("cluster.enabled", "true");
-        sites.edge.set("cluster.size", "1");
-        sites.edge.set("cluster.replicas", "1");
-        start("5", 2);
-        Published earlier = retain(plant, "up/a", 1, 8);
-        sites.world.pass(1_000);
-        Message write = SimRetained.of(sites.edge, "#").get("up/a");
-        Published later = retain(plant, "up/a", 0, 8);
-        restartEdge();
-        sites.world.pass(20_000);
-
-        Publication publication =
-                new Publication(write, earlier.qos, true, "plant")
-                        .with(new PublishSequence(7, 1, false));
-        sites.edge
-                .core()
-                .shards()
-                .submit(
-                        0,
-                        new ShardMessage(
-                                publication,
-                                new ShardMessage.Purpose.Matching(),
-                                new ShardMessage.Order(-5, 1, 1, true)),
-                        _ -> {});
-        assertBothRetain(List.of(later));
     }
 
     @Test
