@@ -84,7 +84,7 @@ public record RetainedCheck(
                 .reduce(request.answeredAt, Math::max);
     }
 
-    private static boolean wasHeldByPromise(Published write) {
+    static boolean wasHeldByPromise(Published write) {
         long heldMillis = write.acknowledgedAt - write.sentAt;
         return write.matches("data/#")
                 && heldMillis > STORE_MILLIS

@@ -19,6 +19,7 @@ import io.carillon.simulation.random.history.Inbox;
 import io.carillon.simulation.random.history.Obligation;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.plan.Feature;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -187,7 +188,8 @@ record SubscriberCheck(
                 .degradesIf(
                         !session.inbox.has(message)
                                 && !message.retain
-                                && run.faultPeriods.touch(sentAt, until),
+                                && (run.faultPeriods.touch(sentAt, until)
+                                        || followsHeldWrite(message)),
                         Degradation.QOS0_LOST)
                 .require(
                         session.inbox.arrivalOf(message) <= deadline,
@@ -196,6 +198,31 @@ record SubscriberCheck(
                         message,
                         "by",
                         deadline);
+    }
+
+    /**
+     * Whether the shard changed its leader while a route template held a write of the publisher's
+     * node. The new leader accepts nothing from that node until it has responded to the write.
+     */
+    private boolean followsHeldWrite(Published message) {
+        return client.options.isPersistent()
+                && run.plan.has(Feature.OWN_FILTERS)
+                && run.messages.stream()
+                        .filter(write -> write.retain && RetainedCheck.wasHeldByPromise(write))
+                        .filter(write -> message.sentAt <= write.acknowledgedAt)
+                        .filter(write -> write.sentAt < message.sentAt)
+                        .filter(write -> isFromSameNode(write, message))
+                        .anyMatch(
+                                write ->
+                                        !run.health
+                                                .shardOf(client.id)
+                                                .isCalm(write.sentAt, message.sentAt));
+    }
+
+    private static boolean isFromSameNode(Published one, Published other) {
+        return one.origin != null
+                && other.origin != null
+                && one.origin.node().equals(other.origin.node());
     }
 
     /** The earliest start of a reattachment; a slow node follows a leader change late. */
