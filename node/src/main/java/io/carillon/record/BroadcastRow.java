@@ -26,18 +26,8 @@ public record BroadcastRow(
     private static final int INLINE = 1;
     private static final int PINNED = 2;
 
-    public BroadcastRow(
-            long number,
-            Message message,
-            QoS qos,
-            boolean retain,
-            @Nullable String publisherId,
-            Set<String> filters) {
-        this(number, message, qos, retain, publisherId, filters, null);
-    }
-
     public BroadcastRow withMessage(Message whole) {
-        return new BroadcastRow(number, whole, qos, retain, publisherId, filters);
+        return new BroadcastRow(number, whole, qos, retain, publisherId, filters, null);
     }
 
     public int messageBytes() {

@@ -57,35 +57,16 @@ public record QueueLimits(
         }
     }
 
-    public QueueLimits(
-            long messagesMax,
-            long bytesMax,
-            boolean dropOldest,
-            int inflightMax,
-            int fastInflightMax,
-            List<ClientClass> classes) {
+    public QueueLimits(long messagesMax, long bytesMax, boolean dropOldest, int inflightMax) {
         this(
                 messagesMax,
                 bytesMax,
                 dropOldest,
                 inflightMax,
-                fastInflightMax,
                 inflightMax,
-                classes,
+                inflightMax,
+                List.of(),
                 Overflow.DROP);
-    }
-
-    public QueueLimits(
-            long messagesMax,
-            long bytesMax,
-            boolean dropOldest,
-            int inflightMax,
-            int fastInflightMax) {
-        this(messagesMax, bytesMax, dropOldest, inflightMax, fastInflightMax, List.of());
-    }
-
-    public QueueLimits(long messagesMax, long bytesMax, boolean dropOldest, int inflightMax) {
-        this(messagesMax, bytesMax, dropOldest, inflightMax, inflightMax);
     }
 
     public QueueLimits with(Overflow other) {

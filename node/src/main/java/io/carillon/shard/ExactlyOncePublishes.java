@@ -20,6 +20,7 @@ import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.ShardStopped;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.function.Predicate;
@@ -153,7 +154,9 @@ final class ExactlyOncePublishes {
                                 ? client.principal
                                 : null,
                         Publication.Source.PUBLISHER,
-                        exchange.attempt());
+                        exchange.attempt(),
+                        List.of(),
+                        null);
         // In a cluster, the numbers show whether a rejected message was overtaken.
         Publication publication =
                 exchange.attempt() == null && !shard.settings().isClustered()

@@ -1,7 +1,5 @@
 package io.carillon.shard;
 
-import io.carillon.mqtt.packet.Message;
-import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Author;
 import io.carillon.record.RetainedRow;
@@ -95,13 +93,7 @@ public record UserData(
             count++;
             if (!dryRun) {
                 shard.journal().requireRoom();
-                retained.retain(
-                        new Publication(
-                                Message.of(row.message().topic(), new byte[0]),
-                                QoS.AT_LEAST_ONCE,
-                                true,
-                                null),
-                        null);
+                retained.retain(Publication.deletion(row.message().topic()), null);
             }
         }
         Topic last = page.last();

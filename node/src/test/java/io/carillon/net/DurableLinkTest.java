@@ -66,7 +66,9 @@ final class DurableLinkTest {
 
     @Test
     void unacknowledgedMessagesLetTheWindowGrowWithinTheKeepAliveUnderEachLeader() {
-        limits.queue = new QueueLimits(1_000, 1 << 20, false, 64, 1_024);
+        limits.queue =
+                new QueueLimits(
+                        1_000, 1 << 20, false, 64, 1_024, 64, List.of(), QueueLimits.Overflow.DROP);
         broker = new TestBroker(limits);
         TestClient client =
                 broker.open()

@@ -88,7 +88,8 @@ class RowsFuzzTest {
                                                 QoS.AT_LEAST_ONCE,
                                                 true,
                                                 "c",
-                                                Set.of("a/#"))
+                                                Set.of("a/#"),
+                                                null)
                                         .encode()),
                         seed(EVICTED_TOTALS, new EvictedTotals(1, 2, 3, 4, 5, 6).encode()),
                         seed(REFUSAL, new RefusalRow(1, 2, 3, true, List.of()).encode()),

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Test;
 
 /** The window of a transient session follows the speed of its client. */
 final class WindowLimitTest {
-    private static final QueueLimits LIMITS = new QueueLimits(100_000, 1 << 30, false, 64, 1_024);
+    private static final QueueLimits LIMITS =
+            new QueueLimits(
+                    100_000, 1 << 30, false, 64, 1_024, 64, List.of(), QueueLimits.Overflow.DROP);
 
     private TransientSession session =
             new TransientSession(65_535, 0, LIMITS, (_, _) -> {}, QueueAccount.NONE);

@@ -16,7 +16,9 @@ class ClientClassTest {
         QueueLimits.ClientClass backends =
                 new QueueLimits.ClientClass(
                         Set.of("backend"), Set.of("g"), new QueueLimits(10, 1 << 20, false, 5));
-        QueueLimits limits = new QueueLimits(3, 1 << 20, false, 2, 2, List.of(backends));
+        QueueLimits limits =
+                new QueueLimits(
+                        3, 1 << 20, false, 2, 2, 2, List.of(backends), QueueLimits.Overflow.DROP);
         assertEquals(backends.limits(), limits.of(new Principal("member", Set.of("g"))));
         assertEquals(limits, limits.of(Principal.ANONYMOUS));
         TestNode node =

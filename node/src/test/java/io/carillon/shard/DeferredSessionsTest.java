@@ -261,7 +261,7 @@ class DeferredSessionsTest {
     void aLeaderThatIsLostMidwayLeavesAWillInOneRow() {
         FakeChannel channel = new FakeChannel();
         Will will = new Will(TestNode.message("w", "x"), QoS.EXACTLY_ONCE, false, 0, -1);
-        shards.attach(new AttachRequest("c", USER, false, 60, 10, will, channel));
+        shards.attach(new AttachRequest("c", USER, false, 60, 10, will, channel, 0, null));
         run();
         log.appendsLeft = 2;
         shards.execute("c", channel.attachment(), new SessionCommand.Detach(false, -1));
@@ -312,7 +312,7 @@ class DeferredSessionsTest {
 
     private FakeChannel attach(int device) {
         FakeChannel channel = new FakeChannel();
-        shards.attach(new AttachRequest("d" + device, USER, false, 60, 10, null, channel));
+        shards.attach(new AttachRequest("d" + device, USER, false, 60, 10, null, channel, 0, null));
         return channel;
     }
 

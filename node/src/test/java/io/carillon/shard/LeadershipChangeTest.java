@@ -237,7 +237,7 @@ class LeadershipChangeTest {
     private FakeChannel attach(String client, FakeChannel channel) {
         shards.attach(
                 new AttachRequest(
-                        client, Principal.user("user"), false, 3_600, 100, null, channel));
+                        client, Principal.user("user"), false, 3_600, 100, null, channel, 0, null));
         run();
         assertTrue(channel.isOpen());
         return channel;
@@ -529,7 +529,8 @@ class LeadershipChangeTest {
         run();
         FakeChannel channel = new FakeChannel();
         shards.attach(
-                new AttachRequest("bert", Principal.user("user"), false, 0, 100, null, channel));
+                new AttachRequest(
+                        "bert", Principal.user("user"), false, 0, 100, null, channel, 0, null));
         run();
         assertNull(channel.refused);
         log.lose();
@@ -608,7 +609,9 @@ class LeadershipChangeTest {
                         3_600,
                         100,
                         will,
-                        new FakeChannel()));
+                        new FakeChannel(),
+                        0,
+                        null));
         run();
         log.lose();
         run();

@@ -107,7 +107,15 @@ final class ModelClient {
                 new Will(TestNode.message("w/1", id + " " + will), QoS.EXACTLY_ONCE, false, 0, -1);
         node.shards.attach(
                 new AttachRequest(
-                        id, Principal.ANONYMOUS, cleaning, 100_000, receiveMaximum, last, channel));
+                        id,
+                        Principal.ANONYMOUS,
+                        cleaning,
+                        100_000,
+                        receiveMaximum,
+                        last,
+                        channel,
+                        0,
+                        null));
     }
 
     /** Breaks the connection. The broker notices that if {@code heard} is true. */

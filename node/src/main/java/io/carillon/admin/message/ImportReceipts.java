@@ -8,7 +8,6 @@ import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
 import io.carillon.metadata.MetadataWrite;
 import io.carillon.mqtt.packet.Message;
-import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.shard.Shards;
@@ -94,13 +93,7 @@ public record ImportReceipts(MetadataStore metadata, Shards shards) {
             while (reader.hasNext()) {
                 Message receipt = reader.take().message();
                 MetadataCalls.await(insert(receipt));
-                shards.retain(
-                        new Publication(
-                                Message.of(receipt.topic(), new byte[0]),
-                                QoS.AT_LEAST_ONCE,
-                                true,
-                                null),
-                        null);
+                shards.retain(Publication.deletion(receipt.topic()), null);
             }
         } catch (Refused | MetadataException e) { // they stay valid as retained messages
             LOG.debug("not migrating the import receipts of shard {}: {}", shard, e.getMessage());

@@ -9,7 +9,6 @@ import io.carillon.api.between.ReadRetained;
 import io.carillon.api.between.RetainedSlice;
 import io.carillon.api.v1.PrefixSize;
 import io.carillon.mqtt.packet.Message;
-import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.RetainedRow;
 import io.carillon.session.PublishOutcome;
@@ -29,7 +28,6 @@ final class RetainedSlices {
 
     private static final int DELETIONS_UNDER_WAY = 256;
     private static final int PREFIX_BYTES_MAX = 256 * 1024;
-    private static final byte[] EMPTY = {};
     private static final Comparator<io.carillon.api.v1.Message> LARGEST_FIRST =
             Comparator.comparingLong(io.carillon.api.v1.Message::getPayloadBytes)
                     .reversed()
@@ -137,9 +135,7 @@ final class RetainedSlices {
     /** Deletes a retained message without notifying subscribers. */
     private CompletableFuture<PublishOutcome> delete(Topic topic) {
         CompletableFuture<PublishOutcome> done = new CompletableFuture<>();
-        shards.retain(
-                new Publication(Message.of(topic, EMPTY), QoS.AT_LEAST_ONCE, true, null),
-                done::complete);
+        shards.retain(Publication.deletion(topic), done::complete);
         return done;
     }
 

@@ -334,7 +334,9 @@ public final class PublishFlow implements AckQueue.Sink {
                         ? principal(packet)
                         : null,
                 Publication.Source.PUBLISHER,
-                attempt(packet));
+                attempt(packet),
+                List.of(),
+                null);
     }
 
     /**

@@ -208,7 +208,9 @@ final class WorkerLink implements ClientChannel {
                                 0,
                                 subscriber.session().windowSize(),
                                 null,
-                                this));
+                                this,
+                                0,
+                                null));
     }
 
     /** The queue's current settings, or its last ones if it was deleted. */

@@ -1,8 +1,6 @@
 package io.carillon.node.telemetry;
 
 import io.carillon.loop.AnyThread;
-import io.carillon.mqtt.packet.Message;
-import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.Publication;
@@ -107,12 +105,7 @@ public final class Canary {
         private boolean failing;
 
         Probe(String topic) {
-            publication =
-                    new Publication(
-                            Message.of(Topic.of(topic), new byte[0]),
-                            QoS.AT_LEAST_ONCE,
-                            true,
-                            null);
+            publication = Publication.deletion(Topic.of(topic));
         }
 
         synchronized boolean begin() {

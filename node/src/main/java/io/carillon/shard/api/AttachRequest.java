@@ -28,26 +28,6 @@ public record AttachRequest(
         long caller,
         @Nullable String address) {
 
-    public AttachRequest(
-            String clientId,
-            Principal principal,
-            boolean cleanStart,
-            long sessionExpirySeconds,
-            int receiveMaximum,
-            @Nullable Will will,
-            ClientChannel channel) {
-        this(
-                clientId,
-                principal,
-                cleanStart,
-                sessionExpirySeconds,
-                receiveMaximum,
-                will,
-                channel,
-                0,
-                null);
-    }
-
     public AttachRequest withoutWill() {
         return new AttachRequest(
                 clientId,

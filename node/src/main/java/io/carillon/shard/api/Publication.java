@@ -3,6 +3,7 @@ package io.carillon.shard.api;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Author;
 import io.carillon.record.Principal;
 import io.carillon.record.PublishSequence;
@@ -80,19 +81,6 @@ public record Publication(
             @Nullable PublishSequence sequence,
             @Nullable Principal principal,
             Source source) {
-        this(message, qos, retain, publisherId, attachment, sequence, principal, source, null);
-    }
-
-    public Publication(
-            Message message,
-            QoS qos,
-            boolean retain,
-            @Nullable String publisherId,
-            long attachment,
-            @Nullable PublishSequence sequence,
-            @Nullable Principal principal,
-            Source source,
-            @Nullable PublishAttempt attempt) {
         this(
                 message,
                 qos,
@@ -102,13 +90,18 @@ public record Publication(
                 sequence,
                 principal,
                 source,
-                attempt,
+                null,
                 List.of(),
                 null);
     }
 
     public Publication(Message message, QoS qos, boolean retain, @Nullable String publisherId) {
         this(message, qos, retain, publisherId, 0, null, null, Source.PUBLISHER);
+    }
+
+    /** Deletes the topic's retained message. */
+    public static Publication deletion(Topic topic) {
+        return new Publication(Message.of(topic, new byte[0]), QoS.AT_LEAST_ONCE, true, null);
     }
 
     /** Returns the author, whose permissions are checked again if the message is retained. */

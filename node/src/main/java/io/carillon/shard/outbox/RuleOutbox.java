@@ -221,7 +221,9 @@ public final class RuleOutbox implements OutboxPublisher.Rows {
                 sequence,
                 null,
                 Publication.Source.BROKER,
-                attempt);
+                attempt,
+                List.of(),
+                null);
     }
 
     @Override

@@ -70,7 +70,7 @@ class ConnectAdmissionTest {
         ClientChannel channel =
                 TestConnection.ask(TestCluster.of(1, 1).nodes.getFirst(), "d", Options.DURABLE);
         AttachRequest request =
-                new AttachRequest("d", Principal.ANONYMOUS, false, 60, 1, null, channel);
+                new AttachRequest("d", Principal.ANONYMOUS, false, 60, 1, null, channel, 0, null);
         IntStream.range(0, count).forEach(i -> admission.offer(new Connection(request, i, 0)));
     }
 

@@ -103,7 +103,9 @@ final class TestConnection implements ClientChannel, FailoverReplay.ToSession {
                         options.expirySeconds(),
                         options.receiveMaximum(),
                         options.will(),
-                        connection));
+                        connection,
+                        0,
+                        null));
         return connection;
     }
 

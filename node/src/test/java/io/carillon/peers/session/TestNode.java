@@ -74,7 +74,15 @@ final class TestNode {
         this.dispatch = new TestDispatch(this, replicas);
         ShardSettings settings =
                 TestSettings.of(
-                        new QueueLimits(10_000, 1 << 24, false, INFLIGHT_MAX, 1_024),
+                        new QueueLimits(
+                                10_000,
+                                1 << 24,
+                                false,
+                                INFLIGHT_MAX,
+                                1_024,
+                                INFLIGHT_MAX,
+                                List.of(),
+                                QueueLimits.Overflow.DROP),
                         true,
                         1_000,
                         1_000,

@@ -75,8 +75,7 @@ final class ClusteredBridgeTest {
                         attachment,
                         null,
                         null,
-                        Publication.Source.PUBLISHER,
-                        null);
+                        Publication.Source.PUBLISHER);
         var _ = core.messages().publish(publication, core.trie().match(topic), null);
         run.world.pass(2_000);
     }
