@@ -38,8 +38,13 @@ public interface Effects {
         return false;
     }
 
-    /** Whether an entry must stay queued unsent, although its client may have no right to it. */
+    /** Whether an entry must stay queued, because its client may never have had the permission. */
     default boolean isUnverified(Queued queued) {
+        return false;
+    }
+
+    /** Whether a sweep will offer a forfeited entry to the other members of its shared group. */
+    default boolean mayMove(Queued queued) {
         return false;
     }
 

@@ -20,11 +20,13 @@ import io.carillon.shard.api.ShardMetrics;
 import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.StoredQueues;
 import io.carillon.topic.TopicSets;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Carries out the effects of a session's events for one client: appends records, and collects
@@ -125,21 +127,16 @@ public final class ClientEffects implements Effects {
 
     @Override
     public boolean isForfeited(Queued queued) {
-        return client.subscriber != null
-                && client.subscriber.access().isForfeited(queued)
-                && !mayMove(queued);
+        return client.subscriber != null && client.subscriber.access().isForfeited(queued);
     }
 
     @Override
     public boolean isUnverified(Queued queued) {
-        DurableSubscriber queue = client.subscriber;
-        return queue != null
-                && (queue.access().isUnverified(queued)
-                        || (mayMove(queued) && queue.access().isForfeited(queued)));
+        return client.subscriber != null && client.subscriber.access().isUnverified(queued);
     }
 
-    /** A group's message is withheld until the next sweep offers it to the other members. */
-    private boolean mayMove(Queued queued) {
+    @Override
+    public boolean mayMove(Queued queued) {
         return queued.sharedFilter() != null
                 && queued.qos().acknowledged()
                 && shard.settings().features().allows(Capability.WITHHELD_MESSAGES);
@@ -153,7 +150,7 @@ public final class ClientEffects implements Effects {
                 Objects.requireNonNull(queued.message()).topic(),
                 queued.qos(),
                 DropRecord.Reason.WITHHELD);
-        if (first) {
+        if (first && isUnverified(queued)) {
             LOG.warn(
                     "withholding queued messages from client {}: there is no record that it could ever read them; they are kept for acl.withholdTimeout; to deliver them, grant the permission and set acl.deliverUnverified",
                     client.id);

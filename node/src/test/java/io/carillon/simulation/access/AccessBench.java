@@ -28,6 +28,7 @@ import io.carillon.shard.api.ShardMetrics;
 import io.carillon.simulation.Testbed;
 import io.carillon.simulation.matrix.Wire;
 import io.carillon.simulation.world.SimOperator;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -89,7 +90,12 @@ final class AccessBench {
         }
 
         Reader subscribe(String filter) {
-            wire.send(Subscribe.of(1, filter, SubscriptionOptions.of(QoS.AT_LEAST_ONCE)));
+            return subscribe(filter, QoS.AT_LEAST_ONCE);
+        }
+
+        /** The reader sends no PUBREC, so a message at QoS 2 stays in flight. */
+        Reader subscribe(String filter, QoS qos) {
+            wire.send(Subscribe.of(1, filter, SubscriptionOptions.of(qos)));
             run(300);
             return this;
         }
@@ -132,7 +138,7 @@ final class AccessBench {
                     acknowledged.add(ack.packetId());
                 } else if (packet instanceof Publish publish) {
                     got.add(ByteBuffer.wrap(publish.message().payload()).getInt());
-                    if (publish.qos().acknowledged()) {
+                    if (publish.qos() == QoS.AT_LEAST_ONCE) {
                         wire.send(new Puback(publish.packetId()));
                     }
                 }

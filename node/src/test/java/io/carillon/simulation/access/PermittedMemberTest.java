@@ -4,17 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.simulation.access.AccessBench.Reader;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A shared group gives each message to a member that may read it. */
 final class PermittedMemberTest {
@@ -95,6 +97,24 @@ final class PermittedMemberTest {
         assertEquals(List.of(), ann.got);
         assertEquals(owed.size(), bob.got.size());
         assertEquals(owed, sorted(bob));
+    }
+
+    /** The member may already have the message, so no other one may get it. */
+    @Test
+    void aForfeitedMessageThatWasSentAtQos2IsDropped() throws IOException {
+        AccessBench bench = new AccessBench(directory, false, Map.of("acl.withholdTimeout", "3s"));
+        bench.allow("ann", "t/#");
+        Reader ann = bench.subscribe("ann", false, GROUP).subscribe(GROUP, QoS.EXACTLY_ONCE);
+        List<Integer> sent = bench.publish(QoS.EXACTLY_ONCE, 1, "t/bob");
+        ann.disconnect();
+        bench.allow("ann");
+        Reader bob = bench.subscribe("bob", false, GROUP);
+        bench.run(10_000);
+        ann.connect();
+        bench.run(10_000);
+        assertEquals(sent, ann.got);
+        assertEquals(List.of(), bob.got);
+        assertEquals(1, bench.total(metrics -> metrics.queues.withheldDropped));
     }
 
     @Test
