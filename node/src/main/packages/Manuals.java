@@ -20,9 +20,10 @@ void main(String[] words) throws IOException {
 void describe(String command, Map<String, String> sections) {
     String help = run(command + "--help");
     sections.put(command.isEmpty() ? "DESCRIPTION" : "carillonctl " + command.strip(), help);
+    // The first page lists its commands under several headings.
     help.lines()
-            .dropWhile(line -> !line.equals("Commands:"))
-            .takeWhile(line -> !line.isBlank())
+            .dropWhile(line -> !command.isEmpty() && !line.equals("Commands:"))
+            .takeWhile(line -> command.isEmpty() ? !line.equals("Examples:") : !line.isBlank())
             .filter(line -> line.matches("  [a-z].*"))
             .forEach(line -> describe(command + line.strip().split("[ ,]")[0] + " ", sections));
 }
