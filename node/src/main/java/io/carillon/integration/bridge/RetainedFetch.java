@@ -14,13 +14,15 @@ import io.carillon.mqtt.packet.Unsuback;
 import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.topic.TopicSets;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Subscribes one connection at the remote broker, and fetches the retained messages that a {@link
@@ -210,7 +212,6 @@ final class RetainedFetch {
         }
         boolean empty = queued == 0 && out.inFlight() == 0;
         if (empty || out.settled() >= lapEnd) {
-            mirror.queueTurnedOver();
             awaitLaps(empty ? 0 : lapsLeft - 1, queued);
         }
         if (!unsubscribing.isEmpty() || (subscribing != null && !subscribing.isComplete())) {

@@ -9,6 +9,9 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.shard.api.RetainedMarker;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -16,7 +19,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which of the remote broker's retained messages are new to this broker, and which local
@@ -84,7 +86,8 @@ final class RetainedMirror {
      */
     private final LinkedHashMap<Long, Boolean> visible = new LinkedHashMap<>();
 
-    private final Crossings crossings = new Crossings();
+    /** Whether the last change of a two-way topic came in or went out. */
+    private final LinkedHashMap<Long, Boolean> cameIn = new LinkedHashMap<>();
 
     /** The local topics to look up one by one. */
     private final LinkedHashSet<Topic> doubts = new LinkedHashSet<>();
@@ -150,11 +153,6 @@ final class RetainedMirror {
         return !doubts.isEmpty();
     }
 
-    /** Call once everything that was queued at the previous call has been sent. */
-    void queueTurnedOver() {
-        crossings.age();
-    }
-
     RetainedComparison compareAll(Unsent newer) {
         needsAll = false;
         doubts.clear();
@@ -203,8 +201,8 @@ final class RetainedMirror {
             return;
         }
         byte[] payload = packet.message().payload();
-        if (crossings.wentOut(topic)
-                || (payload.length > 0 && !visible.containsKey(digest(topic.utf8())))) {
+        passed(topic, false);
+        if (payload.length > 0 && !visible.containsKey(digest(topic.utf8()))) {
             doubt(topic);
         }
         TopicState entry = comparison == null ? null : comparison.entry(topic);
@@ -240,8 +238,8 @@ final class RetainedMirror {
             remember(remoteValues, topic, value);
         }
         if (verdict == Verdict.RESTORE || (verdict == Verdict.FORWARD && !isOwn)) {
-            if (twoWay && crossings.cameIn(topic)) {
-                doubt(topic);
+            if (twoWay) {
+                passed(topic, true);
             }
             if (entry != null) {
                 replace(entry, message, value);
@@ -343,6 +341,18 @@ final class RetainedMirror {
                 });
         gone.forEach(topic -> remoteValues.remove(digest(topic.utf8())));
         return gone;
+    }
+
+    /**
+     * Changes in opposite directions may have crossed, which swaps the brokers' values. The time
+     * between them proves nothing, because a fault can delay either on its way to the bridge.
+     */
+    private void passed(Topic topic, boolean in) {
+        Boolean before = cameIn.get(digest(topic.utf8()));
+        remember(cameIn, topic, in);
+        if (before != null && before != in) {
+            doubt(topic);
+        }
     }
 
     private void doubt(Topic topic) {

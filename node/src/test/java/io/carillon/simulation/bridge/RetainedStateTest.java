@@ -3,11 +3,20 @@ package io.carillon.simulation.bridge;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.metrics.Metric;
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.ShardMessage;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.world.SimNode;
 import io.carillon.simulation.world.SimRetained;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -15,10 +24,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Retained messages on both sides of a bridge, across outages. */
 final class RetainedStateTest {
@@ -148,6 +153,30 @@ final class RetainedStateTest {
         sites.world.pass(20_000);
         assertEquals(4, retainedAt(sites.edge).size());
         assertBothRetain(retainedAt(sites.edge));
+    }
+
+    /** The retained store applies the local write long before the bridge's shard gets it. */
+    @ParameterizedTest
+    @CsvSource({"5, 0", "5, 8", "3.1.1, 0", "3.1.1, 8"})
+    void aWriteThatReachesTheBridgeLateEndsWithOneValue(String protocol, int bytes) {
+        sites.edge.set("cluster.enabled", "true");
+        sites.edge.set("cluster.size", "1");
+        sites.edge.set("cluster.replicas", "1");
+        start(protocol, 1);
+        Published written = retain(plant, "both/a", 1, 8);
+        sites.world.pass(5_000);
+        Message stored = SimRetained.of(sites.edge, "#").get("both/a");
+        retain(office, "both/a", 1, 8);
+        sites.world.pass(10_000);
+
+        Message late = bytes == 0 ? Message.of(stored.topic(), new byte[0]) : stored;
+        ShardMessage forQueues =
+                new ShardMessage(
+                        new Publication(late, QoS.AT_LEAST_ONCE, true, "plant"),
+                        new ShardMessage.Purpose.Matching(),
+                        new ShardMessage.Order(-5, 1, 1));
+        sites.edge.core().shards().submit(0, forQueues, _ -> {});
+        assertBothRetain(bytes == 0 ? List.of() : List.of(written));
     }
 
     @Test
