@@ -9,9 +9,6 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.shard.api.RetainedMarker;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -19,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which of the remote broker's retained messages are new to this broker, and which local
@@ -244,6 +242,8 @@ final class RetainedMirror {
             if (entry != null) {
                 replace(entry, message, value);
             }
+        } else if (twoWay && entry != null && entry.isCopy) {
+            remember(cameIn, topic, true); // it came before the bridge started here
         }
         return verdict;
     }
@@ -352,6 +352,9 @@ final class RetainedMirror {
         remember(cameIn, topic, in);
         if (before != null && before != in) {
             doubt(topic);
+            if (!in) {
+                visible.remove(digest(topic.utf8())); // No Local may hide only our own values
+            }
         }
     }
 

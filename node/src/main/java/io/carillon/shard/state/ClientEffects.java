@@ -20,13 +20,11 @@ import io.carillon.shard.api.ShardMetrics;
 import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.StoredQueues;
 import io.carillon.topic.TopicSets;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Carries out the effects of a session's events for one client: appends records, and collects

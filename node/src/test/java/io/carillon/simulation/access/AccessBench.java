@@ -28,7 +28,6 @@ import io.carillon.shard.api.ShardMetrics;
 import io.carillon.simulation.Testbed;
 import io.carillon.simulation.matrix.Wire;
 import io.carillon.simulation.world.SimOperator;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

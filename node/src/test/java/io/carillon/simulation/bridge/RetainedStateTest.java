@@ -5,18 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.carillon.metrics.Metric;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.ShardMessage;
+import io.carillon.shard.api.ShardMessage.Purpose;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.world.SimNode;
 import io.carillon.simulation.world.SimRetained;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -24,6 +20,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Retained messages on both sides of a bridge, across outages. */
 final class RetainedStateTest {
@@ -62,6 +62,22 @@ final class RetainedStateTest {
         assertEquals(Set.copyOf(expected), retainedAt(sites.edge), "at the edge");
         assertEquals(Set.copyOf(expected), retainedAt(sites.central), "at the center");
         assertEquals(0, sites.deadLetters());
+    }
+
+    private static void cluster(SimNode node) {
+        node.set("cluster.enabled", "true");
+        node.set("cluster.size", "1");
+        node.set("cluster.replicas", "1");
+    }
+
+    /** Passes a write to only the retained store, or only the queues, of a cluster of one node. */
+    private static void submit(SimNode node, Publication write, Purpose purpose) {
+        node.core()
+                .shards()
+                .submit(
+                        0,
+                        new ShardMessage(write, purpose, new ShardMessage.Order(-5, 1, 1)),
+                        _ -> {});
     }
 
     private void beginOutage() {
@@ -159,9 +175,7 @@ final class RetainedStateTest {
     @ParameterizedTest
     @CsvSource({"5, 0", "5, 8", "3.1.1, 0", "3.1.1, 8"})
     void aWriteThatReachesTheBridgeLateEndsWithOneValue(String protocol, int bytes) {
-        sites.edge.set("cluster.enabled", "true");
-        sites.edge.set("cluster.size", "1");
-        sites.edge.set("cluster.replicas", "1");
+        cluster(sites.edge);
         start(protocol, 1);
         Published written = retain(plant, "both/a", 1, 8);
         sites.world.pass(5_000);
@@ -170,13 +184,34 @@ final class RetainedStateTest {
         sites.world.pass(10_000);
 
         Message late = bytes == 0 ? Message.of(stored.topic(), new byte[0]) : stored;
-        ShardMessage forQueues =
-                new ShardMessage(
-                        new Publication(late, QoS.AT_LEAST_ONCE, true, "plant"),
-                        new ShardMessage.Purpose.Matching(),
-                        new ShardMessage.Order(-5, 1, 1));
-        sites.edge.core().shards().submit(0, forQueues, _ -> {});
+        submit(
+                sites.edge,
+                new Publication(late, QoS.AT_LEAST_ONCE, true, "plant"),
+                new Purpose.Matching());
         assertBothRetain(bytes == 0 ? List.of() : List.of(written));
+    }
+
+    /** A broker that applies No Local to stored messages shows the bridge only others' values. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLocalValueStaysIfTheRemoteBrokerShowsOnlyItsOwn(boolean restarts) {
+        cluster(sites.central);
+        start("5", 1);
+        retain(office, "both/a", 1, 8);
+        sites.world.pass(5_000);
+        if (restarts) {
+            restartEdge();
+            sites.world.pass(10_000);
+        }
+        Published local = retain(plant, "both/a", 1, 8);
+        sites.await(5, () -> retainedAt(sites.central).contains(local));
+        submit(sites.central, Publication.deletion(Topic.of("both/a")), new Purpose.Retaining());
+        beginOutage();
+        sites.link.cut(0);
+        sites.world.pass(20_000);
+
+        assertEquals(Set.of(), retainedAt(sites.central));
+        assertEquals(Set.of(local), retainedAt(sites.edge));
     }
 
     @Test
