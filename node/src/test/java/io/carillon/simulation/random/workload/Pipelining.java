@@ -18,6 +18,7 @@ import io.carillon.simulation.random.history.Findings;
 import io.carillon.simulation.random.history.Obligation;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.plan.Feature;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -136,6 +137,10 @@ public final class Pipelining implements Workload {
                             // message had arrived.
                             .unless(
                                     connection.wasClosedAheadOfData && hasRival(connection),
+                                    Excuse.RACE)
+                            // A takeover discards what a paused publisher has sent.
+                            .unless(
+                                    run.plan.has(Feature.BACKPRESSURE) && hasRival(connection),
                                     Excuse.RACE)
                             .degradesIf(
                                     !reading.isAcknowledged()
