@@ -316,8 +316,9 @@ final class Run {
 
     private void checkHistory() {
         workloads.forEach(Workload::finish);
+        long drainMillis = workloads.stream().mapToLong(Workload::drainMillis).sum();
         eventually(
-                recoveryMillis() + clients.lagMillis(),
+                recoveryMillis() + clients.lagMillis() + drainMillis,
                 findings -> {
                     if (!clients.areServed()) {
                         findings.report(

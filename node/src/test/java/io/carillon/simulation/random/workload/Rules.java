@@ -34,6 +34,7 @@ import java.util.stream.Stream;
  */
 public final class Rules implements Workload {
     private static final long UNBLOCKED_MILLIS = 120_000;
+    private static final long EXCHANGE_MILLIS = 25;
 
     /** By then, the second rule's queue is usually full if it is paused. */
     private static final long BLOCKED_AFTER_MILLIS = 15_000;
@@ -202,6 +203,19 @@ public final class Rules implements Workload {
             run.findings.reach(RareState.RULE_BLOCKED);
         }
         run.await(() -> pauseSecond(run, false));
+    }
+
+    /** With a window of one, each output at QoS 2 waits for two commits. */
+    @Override
+    public long drainMillis() {
+        long inputs =
+                run.messages.stream()
+                        .filter(filters::matches)
+                        .mapToLong(each -> each.transmissions)
+                        .sum();
+        return run.settings.number("mqtt.maxInflight", 0) == 1
+                ? EXCHANGE_MILLIS * split * inputs
+                : 0;
     }
 
     @Override

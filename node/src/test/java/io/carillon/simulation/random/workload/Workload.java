@@ -16,6 +16,11 @@ public interface Workload {
     /** Runs once all faults are repaired and every publisher has its responses. */
     default void finish() {}
 
+    /** How long a backlog may take to drain at the speed that the settings allow. */
+    default long drainMillis() {
+        return 0;
+    }
+
     /** Checks the history. It is repeated while messages may still be in flight. */
     default void check(Findings findings) {}
 
