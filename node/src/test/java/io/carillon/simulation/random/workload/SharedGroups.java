@@ -17,6 +17,7 @@ import io.carillon.simulation.random.history.Inbox;
 import io.carillon.simulation.random.history.Obligation;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RunContext;
+import io.carillon.simulation.random.history.Timeline;
 import io.carillon.simulation.random.plan.Feature;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -128,6 +129,9 @@ public final class SharedGroups implements Workload {
                                         !run.health.wereAllShardsSteady(
                                                 message.sentAt, all.of(message).getLast().at),
                                         Excuse.LEADER_CHANGE)
+                                .unless(
+                                        count > 1 && hadUnreachableMember(group, message),
+                                        Excuse.NODE_FAULT)
                                 .require(
                                         count <= message.transmissions,
                                         group,
@@ -135,5 +139,21 @@ public final class SharedGroups implements Workload {
                                         message,
                                         count,
                                         "times"));
+    }
+
+    /** If a member's node does not respond, both it and the sender pass the message on. */
+    private boolean hadUnreachableMember(List<Client> group, Published message) {
+        long sentAt = message.sentAt;
+        return group.stream()
+                .filter(member -> !member.options.isPersistent())
+                .flatMap(member -> member.connections.stream())
+                .filter(each -> each.openedAt <= sentAt)
+                .anyMatch(
+                        each -> {
+                            // The sender cannot learn that a member has left such a node.
+                            Timeline lossy = run.health.lossy(each.node);
+                            return !lossy.isCalm(sentAt, sentAt)
+                                    && lossy.disturbedSince(sentAt) <= each.observedUntil();
+                        });
     }
 }
