@@ -33,6 +33,9 @@ final class RetainedComparison {
         /** Whether a local client has changed it since the comparison began. */
         boolean wentOut;
 
+        /** Whether a remote value has replaced it since the comparison began. */
+        boolean cameIn;
+
         /** Like {@link #wentOut}, but the new value is not known yet. */
         boolean isChanging;
 

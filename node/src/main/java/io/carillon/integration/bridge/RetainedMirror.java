@@ -302,6 +302,7 @@ final class RetainedMirror {
         }
         entry.expiresAtMillis = message.expiresAtMillis();
         entry.isCopy = true;
+        entry.cameIn = true;
     }
 
     /**
@@ -331,8 +332,8 @@ final class RetainedMirror {
                         if (local.isCopy) {
                             doubt(topic); // the two have crossed
                         }
-                    } else if (ended.coversAll()) {
-                        doubt(topic);
+                    } else if (ended.coversAll() || local.cameIn) {
+                        doubt(topic); // a live value before SUBACK can supersede the stored one
                     } else if (!refused.contains(topic) && (local.isCopy || shown != null)) {
                         gone.add(topic);
                     } else if (twoWay) {

@@ -214,6 +214,24 @@ final class RetainedStateTest {
         assertEquals(Set.of(local), retainedAt(sites.edge));
     }
 
+    /** The live value precedes the SUBACK, and supersedes the stored one that would follow it. */
+    @Test
+    void aValueThatComesInDuringItsLookUpStays() {
+        start("5", 1);
+        sites.central.disk().syncDelay(200);
+        List<Published> expected = new ArrayList<>();
+        for (int millis = 1_000; millis < 4_000; millis += 100) {
+            String topic = "both/" + millis;
+            retain(plant, topic, 1, 8);
+            sites.world.pass(8_000);
+            retain(office, topic, 0, 8);
+            sites.world.pass(millis);
+            expected.add(retain(office, topic, 0, 8));
+            sites.world.pass(8_000);
+        }
+        assertBothRetain(expected);
+    }
+
     @Test
     void aWriteThatCrossesADeletionEndsEqualDespiteARestart() {
         start("5", 1);
