@@ -135,15 +135,24 @@ final class BridgedState {
                 });
     }
 
-    /** Whether the bridge forwarded a QoS 0 write that a shard without quorum did not store. */
+    /** Whether the bridge forwarded a QoS 0 write that was not stored for lack of a quorum. */
     private boolean wasLostHere(Write write, @Nullable Published distant) {
         Published message = write.message();
-        Long outage = run.shardOutages.floor(message.sentAt + OUTAGE_NOTICED_MILLIS);
+        long noticedAt = message.sentAt + OUTAGE_NOTICED_MILLIS;
+        Long outage = run.shardOutages.floor(noticedAt);
+        boolean shardWasDown = outage != null && run.timeline.afterCalm(outage, 0) > message.sentAt;
+        boolean nodeWasCutOff =
+                message.origin != null
+                        && !run.health
+                                .failed(message.origin.node())
+                                .isCalm(message.sentAt, message.sentAt)
+                        && !run.health
+                                .unready(message.origin.node())
+                                .isCalm(message.sentAt, noticedAt);
         return write.atSite()
                 && !message.qos.acknowledged()
                 && Objects.equals(distant, message.payloadBytes == 0 ? null : message)
-                && outage != null
-                && run.timeline.afterCalm(outage, 0) > message.sentAt;
+                && (shardWasDown || nodeWasCutOff);
     }
 
     private @Nullable Published identify(@Nullable Message message) {

@@ -130,7 +130,11 @@ public final class SharedGroups implements Workload {
                                                 message.sentAt, all.of(message).getLast().at),
                                         Excuse.LEADER_CHANGE)
                                 .unless(
-                                        count > 1 && hadUnreachableMember(group, message),
+                                        count > 1
+                                                && hadUnreachableMember(
+                                                        group,
+                                                        message.sentAt,
+                                                        all.of(message).getLast().at),
                                         Excuse.NODE_FAULT)
                                 .require(
                                         count <= message.transmissions,
@@ -142,18 +146,17 @@ public final class SharedGroups implements Workload {
     }
 
     /** If a member's node does not respond, both it and the sender pass the message on. */
-    private boolean hadUnreachableMember(List<Client> group, Published message) {
-        long sentAt = message.sentAt;
+    private boolean hadUnreachableMember(List<Client> group, long from, long to) {
         return group.stream()
                 .filter(member -> !member.options.isPersistent())
                 .flatMap(member -> member.connections.stream())
-                .filter(each -> each.openedAt <= sentAt)
+                .filter(each -> each.openedAt <= to)
                 .anyMatch(
                         each -> {
                             // The sender cannot learn that a member has left such a node.
                             Timeline lossy = run.health.lossy(each.node);
-                            return !lossy.isCalm(sentAt, sentAt)
-                                    && lossy.disturbedSince(sentAt) <= each.observedUntil();
+                            return !lossy.isCalm(from, to)
+                                    && lossy.disturbedSince(from) <= each.observedUntil();
                         });
     }
 }
