@@ -2,13 +2,17 @@ package io.carillon.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.junit.ArchTest;
 import io.carillon.admission.PublishEntry;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.shard.api.Publication;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Only a {@link PublishEntry} creates publications, so that none bypasses admission, or the test
@@ -50,8 +54,11 @@ final class PublicationSitesRule {
             allowed.addAll(creators(entry));
         }
         Set<String> found = new TreeSet<>();
-        classes.get(Publication.class).getConstructors().stream()
-                .flatMap(constructor -> constructor.getAccessesToSelf().stream())
+        JavaClass publication = classes.get(Publication.class);
+        Stream.<JavaCodeUnit>concat(
+                        publication.getConstructors().stream(),
+                        Stream.of(publication.getMethod("deletion", Topic.class)))
+                .flatMap(creator -> creator.getAccessesToSelf().stream())
                 .map(access -> access.getOriginOwner().getName().replaceAll(".*\\.|\\$.*", ""))
                 .forEach(found::add);
         assertEquals(allowed, found);
