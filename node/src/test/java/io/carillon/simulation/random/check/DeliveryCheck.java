@@ -132,7 +132,7 @@ public final class DeliveryCheck {
 
     /**
      * Whether two QoS 0 copies of a retained update are its live copy and a repair after a fault,
-     * with no other value between them.
+     * with no other value between them than an outdated replay.
      */
     private boolean isRepeatedState(List<Delivery> copies) {
         Published message = copies.getFirst().message;
@@ -145,6 +145,7 @@ public final class DeliveryCheck {
         List<Delivery> ofTopic =
                 inbox.all().stream()
                         .filter(each -> each.message.topic.equals(message.topic))
+                        .filter(each -> !each.retained || each.message.sentAt >= message.sentAt)
                         .toList();
         return ofTopic.indexOf(copies.getLast()) == ofTopic.indexOf(copies.getFirst()) + 1;
     }
