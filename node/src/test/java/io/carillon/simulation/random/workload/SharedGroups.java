@@ -155,7 +155,7 @@ public final class SharedGroups implements Workload {
                         each -> {
                             // The sender cannot learn that a member has left such a node.
                             Timeline lossy = run.health.lossy(each.node);
-                            return !lossy.isCalm(from, to)
+                            return !lossy.isCalm(Math.max(from, each.openedAt), to)
                                     && lossy.disturbedSince(from) <= each.observedUntil();
                         });
     }
