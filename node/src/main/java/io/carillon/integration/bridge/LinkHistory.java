@@ -57,6 +57,6 @@ final class LinkHistory {
     void newSession(boolean local) {
         newRemoteSession |= !local;
         resend.newSession(local);
-        mirror.remoteIsIncomplete();
+        mirror.newSession(local);
     }
 }

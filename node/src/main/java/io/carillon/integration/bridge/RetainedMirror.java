@@ -10,6 +10,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.shard.api.RetainedMarker;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -87,6 +88,12 @@ final class RetainedMirror {
     /** Whether the last change of a two-way topic came in or went out. */
     private final LinkedHashMap<Long, Boolean> cameIn = new LinkedHashMap<>();
 
+    /**
+     * The copies that the remote broker has not shown since it lost the session. It may have lost
+     * them too, so they are not deleted.
+     */
+    private final Set<Long> unconfirmed = new HashSet<>();
+
     /** The local topics to look up one by one. */
     private final LinkedHashSet<Topic> doubts = new LinkedHashSet<>();
 
@@ -97,6 +104,7 @@ final class RetainedMirror {
     private boolean inconclusive;
     private boolean hasOverflowed;
     private boolean diskWasFull;
+    private boolean isNewSession;
 
     /** An earlier run has received values that this one does not know. */
     private boolean inherited;
@@ -123,15 +131,16 @@ final class RetainedMirror {
         comparison = null;
     }
 
-    /** The remote broker may lack local values that nobody has deleted. */
-    void remoteIsIncomplete() {
+    /** The remote broker may now lack values that nobody has deleted. */
+    void newSession(boolean local) {
+        isNewSession |= !local;
         visible.clear();
     }
 
     /** The outgoing queue may have lost values and deletions. */
     void queueOverflowed() {
         hasOverflowed = true;
-        remoteIsIncomplete();
+        visible.clear();
     }
 
     /** Call periodically. Values that this broker has dropped are fetched once it has space. */
@@ -228,6 +237,9 @@ final class RetainedMirror {
                 entry != null && isAnswer(packet, entry) && origin != Origin.LIVE
                         ? judge(message, topic, entry, value, isOwn, origin)
                         : Verdict.FORWARD;
+        if (!unconfirmed.isEmpty()) {
+            unconfirmed.remove(digest(topic.utf8()));
+        }
         if (twoWay) {
             remember(visible, topic, true);
         } else if (packet.dup() && packet.qos() == QoS.EXACTLY_ONCE) {
@@ -320,6 +332,9 @@ final class RetainedMirror {
             return List.of();
         }
         inherited &= !ended.coversAll();
+        if (isNewSession && ended.coversAll()) {
+            noteUnconfirmed(ended);
+        }
         List<Topic> gone = new ArrayList<>();
         ended.forEachUnanswered(
                 (topic, local) -> {
@@ -340,8 +355,20 @@ final class RetainedMirror {
                         remember(visible, topic, false);
                     }
                 });
+        gone.removeIf(topic -> unconfirmed.contains(digest(topic.utf8())));
         gone.forEach(topic -> remoteValues.remove(digest(topic.utf8())));
         return gone;
+    }
+
+    private void noteUnconfirmed(RetainedComparison first) {
+        isNewSession = false;
+        unconfirmed.clear();
+        first.forEachUnanswered(
+                (topic, local) -> {
+                    if (local.isCopy && !local.cameIn) {
+                        unconfirmed.add(digest(topic.utf8()));
+                    }
+                });
     }
 
     /**

@@ -15,6 +15,7 @@ import io.carillon.simulation.world.SimNode;
 import io.carillon.simulation.world.SimRetained;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -363,6 +364,40 @@ final class RetainedStateTest {
                 List.of(retain(office, "both/theirs", 1, 8), retain(plant, "both/ours", 0, 8));
         sites.link.cut(0);
         assertBothRetain(expected);
+    }
+
+    /** The remote broker has no persistence, and its clients publish only some values again. */
+    @ParameterizedTest
+    @ValueSource(strings = {"5", "3.1.1"})
+    void copiesStayIfTheRemoteBrokerRestartsEmpty(String protocol) {
+        start(protocol, 1);
+        Set<Published> kept =
+                Set.of(
+                        retain(office, "down/config", 1, 8),
+                        retain(office, "both/config", 1, 8),
+                        retain(plant, "both/own", 1, 8));
+        retain(office, "down/state", 1, 8);
+        retain(office, "down/later", 1, 8);
+        beginOutage();
+        sites.central.crash();
+        sites.central.disk().wipe();
+        sites.central.start();
+        sites.world.pass(5_000);
+        Published state = retain(office, "down/state", 0, 8);
+        sites.link.cut(0);
+        sites.world.pass(20_000);
+        Set<Published> expected = new HashSet<>(kept);
+        expected.addAll(List.of(state, retain(office, "down/later", 0, 8)));
+        sites.world.pass(1_000);
+        assertEquals(expected, retainedAt(sites.edge));
+
+        // What the remote broker has shown in its new session can be deleted again.
+        beginOutage();
+        retain(office, "down/state", 0, 0);
+        retain(office, "down/later", 0, 0);
+        sites.link.cut(0);
+        sites.world.pass(20_000);
+        assertEquals(kept, retainedAt(sites.edge));
     }
 
     @Test
