@@ -81,10 +81,13 @@ final class DefinitionChecks {
                 MetadataCalls.require(store.features(), Capability.RULES, "a sink's " + key);
             }
         }
-        if (next.config() instanceof SinkConfig sink
-                && sink.target() instanceof HttpConfig http
-                && http.headers().keySet().stream().anyMatch(name -> name.contains("_"))) {
-            MetadataCalls.require(store.features(), Capability.RULES, "a header name with _");
+        if (next.config() instanceof SinkConfig sink && sink.target() instanceof HttpConfig http) {
+            if (http.headers().keySet().stream().anyMatch(name -> name.contains("_"))) {
+                MetadataCalls.require(store.features(), Capability.RULES, "a header name with _");
+            }
+            if (http.url().path().source().contains("?")) {
+                MetadataCalls.require(store.features(), Capability.RULES, "a URL field with ?");
+            }
         }
         List<Mistake> known = stored == null ? List.of() : Mistake.in(stored.config());
         List<String> warnings = new ArrayList<>();

@@ -116,16 +116,18 @@ final class ManagedConnectorsTest {
 
     @Test
     void keysThatTheLastReleaseWouldNotReadWaitForFinalize() throws Exception {
-        List<String> updates =
-                List.of(
-                        "bridge update up --set publishRate.messages=5",
-                        "bridge update up --set publishRate.bytes=1KiB",
-                        "bridge update up --set fetchRetained=false",
-                        "bridge update up --set tls.enabled=true --set tls.alpn=mqtt");
         try (WebService unused = new WebService();
                 SinkNode node = new SinkNode(folder, "", "node.initialFeatureLevel=5")) {
             String remote = URI.create(unused.url()).getAuthority();
             ctl(node, "Created", "bridge create up --set topics=a --set remotes=" + remote);
+            ctl(node, "Created", "sink create web --set topics=a --set http.url=" + unused.url());
+            List<String> updates =
+                    List.of(
+                            "bridge update up --set publishRate.messages=5",
+                            "bridge update up --set publishRate.bytes=1KiB",
+                            "bridge update up --set fetchRetained=false",
+                            "bridge update up --set tls.enabled=true --set tls.alpn=mqtt",
+                            "sink update web --set http.url=http://" + remote + "/${payload.a?}");
             for (String update : updates) {
                 node.ctl().expect(1, "carillonctl cluster finalize", update.split(" "));
             }
