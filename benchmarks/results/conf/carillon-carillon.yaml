@@ -4,10 +4,10 @@ node:
 listeners:
   tcp:
     type: mqtt
-    bind: 127.0.0.1:25475
+    bind: 127.0.0.1:23226
   tls:
     type: mqtts
-    bind: 127.0.0.1:25476
+    bind: 127.0.0.1:23227
     tls:
       certificate: server.pem
       privateKey: server.key
