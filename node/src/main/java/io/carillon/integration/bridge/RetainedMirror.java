@@ -10,7 +10,6 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.shard.api.RetainedMarker;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -89,10 +88,10 @@ final class RetainedMirror {
     private final LinkedHashMap<Long, Boolean> cameIn = new LinkedHashMap<>();
 
     /**
-     * The copies that the remote broker has not shown since it lost the session. It may have lost
-     * them too, so they are not deleted.
+     * The topics that the remote broker has shown since it lost the session. It may have lost the
+     * others too, so their copies stay. Null while that session is older than this run.
      */
-    private final Set<Long> unconfirmed = new HashSet<>();
+    private @Nullable LinkedHashMap<Long, Boolean> shownInSession;
 
     /** The local topics to look up one by one. */
     private final LinkedHashSet<Topic> doubts = new LinkedHashSet<>();
@@ -104,7 +103,6 @@ final class RetainedMirror {
     private boolean inconclusive;
     private boolean hasOverflowed;
     private boolean diskWasFull;
-    private boolean isNewSession;
 
     /** An earlier run has received values that this one does not know. */
     private boolean inherited;
@@ -123,6 +121,7 @@ final class RetainedMirror {
         inherited = hasRunBefore;
         remoteValues.clear();
         visible.clear();
+        shownInSession = null;
     }
 
     /** A new connection: anything may have changed. */
@@ -133,8 +132,10 @@ final class RetainedMirror {
 
     /** The remote broker may now lack values that nobody has deleted. */
     void newSession(boolean local) {
-        isNewSession |= !local;
         visible.clear();
+        if (!local) {
+            shownInSession = new LinkedHashMap<>();
+        }
     }
 
     /** The outgoing queue may have lost values and deletions. */
@@ -237,8 +238,8 @@ final class RetainedMirror {
                 entry != null && isAnswer(packet, entry) && origin != Origin.LIVE
                         ? judge(message, topic, entry, value, isOwn, origin)
                         : Verdict.FORWARD;
-        if (!unconfirmed.isEmpty()) {
-            unconfirmed.remove(digest(topic.utf8()));
+        if (shownInSession != null) {
+            remember(shownInSession, topic, true);
         }
         if (twoWay) {
             remember(visible, topic, true);
@@ -332,9 +333,6 @@ final class RetainedMirror {
             return List.of();
         }
         inherited &= !ended.coversAll();
-        if (isNewSession && ended.coversAll()) {
-            noteUnconfirmed(ended);
-        }
         List<Topic> gone = new ArrayList<>();
         ended.forEachUnanswered(
                 (topic, local) -> {
@@ -355,20 +353,13 @@ final class RetainedMirror {
                         remember(visible, topic, false);
                     }
                 });
-        gone.removeIf(topic -> unconfirmed.contains(digest(topic.utf8())));
+        gone.removeIf(this::mayBeLostRemotely);
         gone.forEach(topic -> remoteValues.remove(digest(topic.utf8())));
         return gone;
     }
 
-    private void noteUnconfirmed(RetainedComparison first) {
-        isNewSession = false;
-        unconfirmed.clear();
-        first.forEachUnanswered(
-                (topic, local) -> {
-                    if (local.isCopy && !local.cameIn) {
-                        unconfirmed.add(digest(topic.utf8()));
-                    }
-                });
+    private boolean mayBeLostRemotely(Topic topic) {
+        return shownInSession != null && !shownInSession.containsKey(digest(topic.utf8()));
     }
 
     /**

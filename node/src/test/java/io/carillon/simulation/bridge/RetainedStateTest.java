@@ -401,6 +401,18 @@ final class RetainedStateTest {
     }
 
     @Test
+    void aDeletionArrivesIfTheFirstComparisonWasInterrupted() {
+        sites.link.shape(40, 0);
+        sites.startBrokers("5");
+        office.goOnline();
+        Published value = retain(office, "down/a", 1, 8);
+        sites.await(30, () -> retainedAt(sites.edge).contains(value));
+        sites.link.cut(5_000);
+        retain(office, "down/a", 0, 0);
+        assertBothRetain(List.of());
+    }
+
+    @Test
     void valuesThatAFullQueueHasDroppedAreSentAgain() {
         sites.edge.set("bridges.b.queue.maxMessages", "10");
         start("5", 1);
