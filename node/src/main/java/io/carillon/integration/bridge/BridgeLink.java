@@ -337,6 +337,7 @@ final class BridgeLink implements MqttClient.User {
             // The CONNECT may have begun an empty session, which the next CONNACK reports as
             // present.
             history.subscribedRemotely = false;
+            history.mirror.remoteIsIncomplete();
         }
     }
 

@@ -57,6 +57,9 @@ final class LinkHistory {
     void newSession(boolean local) {
         newRemoteSession |= !local;
         resend.newSession(local);
-        mirror.newSession(local);
+        mirror.remoteIsIncomplete();
+        if (!local) {
+            mirror.remoteSessionBegan();
+        }
     }
 }

@@ -130,18 +130,19 @@ final class RetainedMirror {
         comparison = null;
     }
 
-    /** The remote broker may now lack values that nobody has deleted. */
-    void newSession(boolean local) {
+    /** The remote broker may lack local values that nobody has deleted. */
+    void remoteIsIncomplete() {
         visible.clear();
-        if (!local) {
-            shownInSession = new LinkedHashMap<>();
-        }
+    }
+
+    void remoteSessionBegan() {
+        shownInSession = new LinkedHashMap<>();
     }
 
     /** The outgoing queue may have lost values and deletions. */
     void queueOverflowed() {
         hasOverflowed = true;
-        visible.clear();
+        remoteIsIncomplete();
     }
 
     /** Call periodically. Values that this broker has dropped are fetched once it has space. */

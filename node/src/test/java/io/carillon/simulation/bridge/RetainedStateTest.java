@@ -94,6 +94,13 @@ final class RetainedStateTest {
         sites.await(30, plant::isServed);
     }
 
+    private void restartCentralEmpty() {
+        sites.central.crash();
+        sites.central.disk().wipe();
+        sites.central.start();
+        sites.world.pass(5_000);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "5, 0, false",
@@ -379,10 +386,7 @@ final class RetainedStateTest {
         retain(office, "down/state", 1, 8);
         retain(office, "down/later", 1, 8);
         beginOutage();
-        sites.central.crash();
-        sites.central.disk().wipe();
-        sites.central.start();
-        sites.world.pass(5_000);
+        restartCentralEmpty();
         Published state = retain(office, "down/state", 0, 8);
         sites.link.cut(0);
         sites.world.pass(20_000);
@@ -398,6 +402,23 @@ final class RetainedStateTest {
         sites.link.cut(0);
         sites.world.pass(20_000);
         assertEquals(kept, retainedAt(sites.edge));
+    }
+
+    /** The next CONNACK reports the empty session as present. */
+    @ParameterizedTest
+    @ValueSource(strings = {"5", "3.1.1"})
+    void aLocalValueStaysIfTheConnackOfAnEmptyRemoteBrokerIsLost(String protocol) {
+        start(protocol, 1);
+        Published own = retain(plant, "both/own", 1, 8);
+        beginOutage();
+        restartCentralEmpty();
+        double clients = sites.central.metrics().value(Metric.CONNECTS_ACCEPTED);
+        sites.link.shape(400, 0);
+        sites.link.cut(0);
+        sites.await(30, () -> sites.central.metrics().value(Metric.CONNECTS_ACCEPTED) > clients);
+        sites.link.cut(0);
+        sites.world.pass(30_000);
+        assertEquals(Set.of(own), retainedAt(sites.edge));
     }
 
     @Test
