@@ -108,7 +108,8 @@ final class SnGatewayFuzzTest {
             int how = in.readByte();
             int bytes = Math.min(in.readUnsignedByte(), in.readableBytes());
             InetSocketAddress sender = new InetSocketAddress("10.0.0." + (1 + (how & 1)), 1_000);
-            ByteBuf datagram = Unpooled.copiedBuffer(in.readSlice(bytes));
+            // An empty copiedBuffer is a shared constant, whose reference count never falls.
+            ByteBuf datagram = Unpooled.buffer(bytes).writeBytes(in, bytes);
             socket.writeInbound(new DatagramPacket(datagram, GATEWAY, sender));
             assertEquals(0, datagram.refCnt());
             broker.settle();
