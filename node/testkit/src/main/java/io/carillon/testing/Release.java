@@ -11,7 +11,8 @@ public enum Release {
     THIRD("5675f2ef", 2),
     FOURTH("0279c897", 3),
     FIFTH("2e44b00f", 4),
-    SIXTH("7cd542f0", 5);
+    SIXTH("7cd542f0", 5),
+    SEVENTH("893e76f3", 6);
 
     private final String commit;
     private final int featureLevel;
