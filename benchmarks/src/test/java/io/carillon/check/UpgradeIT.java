@@ -66,7 +66,7 @@ final class UpgradeIT {
             String upgraded = "node-" + node + " gets the other program";
             assertTrue(ended.output().contains(upgraded), upgraded);
         }
-        assertTrue(ended.output().contains("finalized at feature level 6"), ended.output());
+        assertTrue(ended.output().contains("finalized at feature level 7"), ended.output());
     }
 
     private String tls() throws Exception {

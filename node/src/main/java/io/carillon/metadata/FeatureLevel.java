@@ -29,11 +29,13 @@ public final class FeatureLevel {
     /** The formats of release 7cd542f0 (0.4.0). */
     public static final int V5 = 5;
 
-    /** The formats of release 0.5.0. */
+    /** The formats of release 893e76f3 (0.5.0). */
     public static final int V6 = 6;
 
+    public static final int V7 = 7;
+
     /** The highest level that this release supports. */
-    public static final int LATEST = V6;
+    public static final int LATEST = V7;
 
     private final Map<Integer, CompletableFuture<Void>> awaited = new ConcurrentHashMap<>();
     private volatile int current;

@@ -29,7 +29,7 @@ final class OpenDb {
     private static final int FORMAT = 2;
 
     /** The highest feature level whose data this release reads. */
-    private static final int FEATURE_LEVEL_MAX = 6;
+    private static final int FEATURE_LEVEL_MAX = 7;
 
     private static final byte[] FORMAT_KEY = "format".getBytes(UTF_8);
     private static final byte[] UNUSED_KEY = "unused".getBytes(UTF_8);

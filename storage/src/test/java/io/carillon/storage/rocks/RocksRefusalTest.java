@@ -64,10 +64,10 @@ class RocksRefusalTest {
                         new ColumnFamilyDescriptor("b".getBytes(UTF_8)));
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try (RocksDB raw = RocksDB.open(temp.resolve("db").toString(), all, handles)) {
-            raw.put("format".getBytes(UTF_8), "8".getBytes(UTF_8));
+            raw.put("format".getBytes(UTF_8), "9".getBytes(UTF_8));
             handles.forEach(ColumnFamilyHandle::close);
         }
-        assertSays(refused(temp), "has format 8 and this release reads formats 2 to 7");
+        assertSays(refused(temp), "has format 9 and this release reads formats 2 to 8");
     }
 
     @Test

@@ -119,7 +119,7 @@ public record Plan(
     public int featureLevel() {
         return usesDefaults() || chance("latest level", 80)
                 ? FeatureLevel.LATEST
-                : between("level", 1, FeatureLevel.V4); // level 5 lacks only some bridge keys
+                : pick("level", 1, 2, 3, 4, FeatureLevel.V6, FeatureLevel.V6);
     }
 
     /** Whether clients log in as stored users, which classes and rules refer to. */
