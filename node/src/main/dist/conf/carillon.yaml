@@ -38,8 +38,8 @@ listeners:
     #type: mqtt # example
     # HOST:PORT to listen on; 0.0.0.0 or [::] binds all interfaces, port 0 picks a free port
     #bind: 127.0.0.1:1883 # example
-    # On a temporary rejection, disconnect an MQTT 5.0 publisher so that it retransmits; for libraries that hide reason codes, such as Paho
-    #disconnectOnRejection: false
+    # Leave a temporarily rejected message unacknowledged, and disconnect its MQTT 5.0 publisher later so that it retransmits; false sends a reason code, which Paho ignores
+    #disconnectOnRejection: true
     # Limit unacknowledged bytes to what a client's link carries; for very slow links behind large buffers. It slows clients that acknowledge late
     #paceByAcknowledgements: false
   #websocket:
@@ -47,12 +47,12 @@ listeners:
     #bind: 127.0.0.1:8083 # example
     # WebSocket paths, for ws and wss; '*' accepts any
     #path: /mqtt
-    #disconnectOnRejection: false
+    #disconnectOnRejection: true
     #paceByAcknowledgements: false
   #tls:
     #type: mqtts # example
     #bind: 0.0.0.0:8883 # example
-    #disconnectOnRejection: false
+    #disconnectOnRejection: true
     #paceByAcknowledgements: false
     #tls:
       # Server certificate chain (PEM); required for mqtts, wss and mqttsns
@@ -83,7 +83,7 @@ listeners:
   #balanced:
     #type: mqtt # example
     #bind: 0.0.0.0:1885 # example
-    #disconnectOnRejection: false
+    #disconnectOnRejection: true
     #paceByAcknowledgements: false
     #proxy:
       # Addresses or networks of trusted load balancers that send the PROXY protocol; if set, all other connections are rejected
@@ -120,7 +120,7 @@ listeners:
     #type: ws # example
     #bind: 0.0.0.0:8085 # example
     #path: /mqtt
-    #disconnectOnRejection: false
+    #disconnectOnRejection: true
     #paceByAcknowledgements: false
     # Addresses or networks of reverse proxies that report the client's address in an HTTP header, for ws and wss
     #trustedProxies: 10.0.0.0/24 # example

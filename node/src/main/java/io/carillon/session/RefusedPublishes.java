@@ -21,7 +21,8 @@ public final class RefusedPublishes {
 
     /**
      * A client retransmits before it sends anything new [MQTT-4.6.0-1]. So a new message this long
-     * after a refusal shows that the client is done with the refused one.
+     * after the latest refusal shows that the client is done with the refused ones. Until then, an
+     * older one may be waiting behind the latest.
      */
     static final long SETTLED_MILLIS = 60_000;
 
@@ -66,7 +67,11 @@ public final class RefusedPublishes {
         forget(packet.packetId(), effects);
         for (int i = 0; i < EXPIRED_PER_CALL && !packet.dup() && !byPacketId.isEmpty(); i++) {
             Map.Entry<Integer, RefusalRow> oldest = byPacketId.firstEntry();
-            if (nowMillis - oldest.getValue().receivedMillis() < SETTLED_MILLIS) {
+            long latestMillis =
+                    Math.max(
+                            oldest.getValue().receivedMillis(),
+                            byPacketId.lastEntry().getValue().receivedMillis());
+            if (nowMillis - latestMillis < SETTLED_MILLIS) {
                 return;
             }
             forget(oldest.getKey(), effects);

@@ -268,7 +268,7 @@ final class DefaultsTest {
                 Optional.empty(),
                 ForwardingConfig.NONE,
                 ListenerAccess.INHERITED,
-                false,
+                true,
                 false);
     }
 

@@ -196,9 +196,13 @@ final class DurableLinkTest {
                                         null,
                                         null,
                                         ConnectProperties.DEFAULT));
+        client.send(publish("a", "1", QoS.EXACTLY_ONCE, 1));
         channel().send(List.of(new Pubrec(1, ReasonCode.QUOTA_EXCEEDED)));
         client.expect(Pubrec.class);
+        client.send(publish("a", "2", QoS.EXACTLY_ONCE, 2));
         channel().send(List.of(new Pubrec(2, ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR)));
+        client.expectNothing();
+        broker.pass(TestLimits.PUBLISH_TIMEOUT_MILLIS + 500);
         client.expectClosed();
     }
 }

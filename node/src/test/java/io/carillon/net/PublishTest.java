@@ -163,7 +163,9 @@ final class PublishTest {
         writer.expect(new Puback(1)).expect(new Pubrec(2)).expect(new Puback(3));
     }
 
-    /** A 5.0 client gets an error, and an older one is disconnected. */
+    /**
+     * If the listener sends reason codes, a 5.0 client gets an error. An older one is disconnected.
+     */
     @ParameterizedTest
     @EnumSource
     void doesNotAcknowledgeWhatCouldNotBeStored(MqttVersion version) {
@@ -184,7 +186,8 @@ final class PublishTest {
                                     UserProperties.NONE))
                     .expectOpen();
         } else {
-            writer.expectClosed();
+            broker.pass(TestLimits.PUBLISH_TIMEOUT_MILLIS + 500);
+            writer.expectNothing().expectClosed();
         }
     }
 

@@ -183,6 +183,17 @@ class InboundTest {
         assertEquals(0, bench.refusals.size());
     }
 
+    /** The connection does not forward a retransmission that follows a rejected one. */
+    @Test
+    void aRefusalStaysWhileTheMessageBeforeItIsStillRejected() {
+        routed(publish(1, false), ReasonCode.SERVER_BUSY);
+        routed(publish(2, false), ReasonCode.SERVER_BUSY);
+        bench.nowMillis += RefusedPublishes.SETTLED_MILLIS;
+        routed(publish(1, true), ReasonCode.SERVER_BUSY);
+        publish(3, false);
+        assertEquals(2, publish(2, true).sequence().number());
+    }
+
     /** Each retry, routed by its old partition count, would pause the added partitions again. */
     @Test
     void aRetryThatNoReceiverRejectedIsNotRoutedAgain() {

@@ -44,8 +44,8 @@ public final class ListenerKeys {
             KEYS.of(
                     "listeners.*.disconnectOnRejection",
                     Types.BOOLEAN,
-                    "false",
-                    "On a temporary rejection, disconnect an MQTT 5.0 publisher so that it retransmits; for libraries that hide reason codes, such as Paho");
+                    "true",
+                    "Leave a temporarily rejected message unacknowledged, and disconnect its MQTT 5.0 publisher later so that it retransmits; false sends a reason code, which Paho ignores");
 
     public static final Key<Boolean> PACE_BY_ACKNOWLEDGEMENTS =
             KEYS.of(
@@ -151,8 +151,11 @@ public final class ListenerKeys {
                         ProxyKeys.from(values, name, problems),
                         ForwardingConfig.from(values, name, problems),
                         ListenerAccess.from(values, name, problems),
-                        values.find(DISCONNECT_ON_REJECTION, DISCONNECT_ON_REJECTION.path(name))
-                                .orElseThrow(),
+                        applies(DISCONNECT_ON_REJECTION, type.get())
+                                && values.find(
+                                                DISCONNECT_ON_REJECTION,
+                                                DISCONNECT_ON_REJECTION.path(name))
+                                        .orElseThrow(),
                         values.find(PACE_BY_ACKNOWLEDGEMENTS, PACE_BY_ACKNOWLEDGEMENTS.path(name))
                                 .orElseThrow()));
     }

@@ -252,7 +252,7 @@ public final class ConnectedStage implements Stage {
     private PublishFlow publish() {
         PublishFlow current = publish;
         if (current == null) {
-            current = new PublishFlow(connection, broker, client, session, quota);
+            current = new PublishFlow(connection, broker, client, session, quota, sinceMillis);
             publish = current;
         }
         return current;
@@ -364,7 +364,10 @@ public final class ConnectedStage implements Stage {
 
     @Override
     public void leaderChanged() {
-        if (session instanceof DurableLink durable) {
+        if (publish != null) {
+            publish.leaderChanged();
+        }
+        if (session instanceof DurableLink durable && !connection.isClosed()) {
             durable.leaderChanged();
         }
     }
@@ -405,7 +408,8 @@ public final class ConnectedStage implements Stage {
     @Override
     public @Nullable Packet closingPacket(ReasonCode reason, String cause) {
         if (reason == ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR
-                && connection.listener().compatibility().rejectsByClosing(client)) {
+                && publish != null
+                && publish.needsRetransmission()) {
             return null; // after a DISCONNECT, libmosquitto would not reconnect and retransmit
         }
         return client.isV5()

@@ -68,7 +68,9 @@ final class SessionlessStage implements Stage {
         ReceiveQuota quota =
                 new ReceiveQuota(broker.limits().receiveMaximum(), false, connection.gate());
         this.session = new TransientLink(connection, broker, client, negotiated, quota);
-        this.publish = new PublishFlow(connection, broker, client, session, quota);
+        this.publish =
+                new PublishFlow(
+                        connection, broker, client, session, quota, broker.clock().millis());
     }
 
     void start() {

@@ -1,7 +1,5 @@
 package io.carillon.net.connection;
 
-import io.carillon.session.OutcomeCodes;
-import io.carillon.session.PublishOutcome;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,18 +21,12 @@ public record Compatibility(
             new Compatibility(false, "", false, false, false, false, false);
 
     /**
-     * Whether a temporary rejection closes the client's connection without an acknowledgement, so
-     * that it retransmits. MQTT 3 has no other way, and a Carillon's bridge acts on reason codes.
+     * Whether a temporary rejection gets no acknowledgement, and later closes the connection so
+     * that the client retransmits. MQTT 3 has no other way, and a Carillon's bridge acts on reason
+     * codes.
      */
     public boolean rejectsByClosing(Client client) {
         return !client.isV5() || (disconnectOnRejection && !client.isBridge());
-    }
-
-    /** Whether that outcome of a PUBLISH closes the client's connection. */
-    public boolean closesOn(PublishOutcome outcome, Client client) {
-        return client.isV5()
-                ? rejectsByClosing(client) && outcome.needsRetry()
-                : !OutcomeCodes.mqtt3Acknowledges(outcome);
     }
 
     /**

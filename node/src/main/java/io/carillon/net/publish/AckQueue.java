@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class AckQueue extends Timeouts.Entry {
     /** Writes the acknowledgements. Called on the event loop. */
     interface Sink {
-        void acknowledge(int packetId, QoS qos, PublishOutcome outcome);
+        void acknowledge(int packetId, QoS qos, String topic, PublishOutcome outcome);
 
         /** An outcome has not arrived within the timeout. Called on the event loop. */
         void overdue();
@@ -55,11 +55,11 @@ final class AckQueue extends Timeouts.Entry {
     }
 
     /** Acknowledges a PUBLISH whose outcome is known, after all earlier ones. */
-    void answer(int packetId, QoS qos, PublishOutcome outcome) {
+    void answer(int packetId, QoS qos, String topic, PublishOutcome outcome) {
         if (pending.isEmpty()) {
-            sink.acknowledge(packetId, qos, outcome);
+            sink.acknowledge(packetId, qos, topic, outcome);
         } else {
-            PendingAck ack = new PendingAck(this, packetId, qos);
+            PendingAck ack = new PendingAck(this, packetId, qos, topic);
             pending.add(ack);
             ack.done(outcome);
         }
@@ -190,7 +190,7 @@ final class AckQueue extends Timeouts.Entry {
                 timed = null;
                 wasSlow = isTimedSlow();
             }
-            sink.acknowledge(first.packetId(), first.qos(), outcome);
+            sink.acknowledge(first.packetId(), first.qos(), first.topic(), outcome);
         }
     }
 }

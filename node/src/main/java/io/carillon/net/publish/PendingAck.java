@@ -10,14 +10,15 @@ final class PendingAck implements Receipt {
     private final AckQueue queue;
     private final int packetId;
     private final QoS qos;
+    private final String topic;
 
     private volatile @Nullable PublishOutcome outcome;
 
-    PendingAck(AckQueue queue, int packetId, QoS qos) {
-
+    PendingAck(AckQueue queue, int packetId, QoS qos, String topic) {
         this.queue = queue;
         this.packetId = packetId;
         this.qos = qos;
+        this.topic = topic;
     }
 
     @Override
@@ -52,6 +53,10 @@ final class PendingAck implements Receipt {
 
     QoS qos() {
         return qos;
+    }
+
+    String topic() {
+        return topic;
     }
 
     /** Returns the outcome, or null while it is pending. */

@@ -42,7 +42,9 @@ import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Invalid;
 import io.carillon.shard.api.Publication;
 import io.carillon.topic.Match;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -55,11 +57,16 @@ import org.slf4j.LoggerFactory;
  * <p>An unauthorized message is dropped. An MQTT 5.0 client gets 0x87, and others get the usual
  * acknowledgement [MQTT3-3.3.5-2]. Closing the connection instead would make the client reconnect
  * and retry forever.
+ *
+ * <p>Common libraries report a message as published whatever its reason code is. So by default a
+ * temporarily rejected one is not acknowledged, but joins the {@link RejectedMessages}.
  */
 @OnEventLoop
 public final class PublishFlow implements AckQueue.Sink {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net");
     private static final int LARGE_MESSAGE_BYTES = 1_024;
+    private static final PublishOutcome BEHIND_REJECTED =
+            PublishOutcome.Reason.NOT_SENT.because("an earlier message to its topic was rejected");
 
     private final ClientConnection connection;
     private final BrokerServices broker;
@@ -72,10 +79,19 @@ public final class PublishFlow implements AckQueue.Sink {
     private final PublishPacer.Publisher pacing;
     private final Admission admission;
     private final PublishEntry entry;
+    private final boolean rejectsByClosing;
+    private final long connectedAtMillis;
 
     private final @Nullable Resends resends;
     private final @Nullable ClientDecisions external;
     private @Nullable PublishThrottle throttle;
+    private @Nullable RejectedMessages rejected;
+
+    /**
+     * By packet ID, the topics of the QoS 2 messages that a persistent session has yet to answer.
+     */
+    private @Nullable Map<Integer, String> atSession;
+
     private boolean pinned;
     private boolean refusalLogged;
     private boolean failureLogged;
@@ -92,7 +108,8 @@ public final class PublishFlow implements AckQueue.Sink {
             BrokerServices broker,
             Client client,
             SessionLink session,
-            ReceiveQuota quota) {
+            ReceiveQuota quota,
+            long connectedAtMillis) {
         this.connection = connection;
         this.broker = broker;
         this.client = client;
@@ -107,10 +124,10 @@ public final class PublishFlow implements AckQueue.Sink {
                     case IN_PROCESS -> PublishEntry.BRIDGE;
                 };
 
+        this.rejectsByClosing = connection.listener().compatibility().rejectsByClosing(client);
+        this.connectedAtMillis = connectedAtMillis;
         this.resends =
-                connection.listener().compatibility().rejectsByClosing(client)
-                                || client.isBridge()
-                                || entry == PublishEntry.BRIDGE
+                rejectsByClosing || client.isBridge() || entry == PublishEntry.BRIDGE
                         ? new Resends(client.attachment())
                         : null;
         this.sparse = new SparsePublisher(connection, broker);
@@ -188,6 +205,9 @@ public final class PublishFlow implements AckQueue.Sink {
         if (resends != null && resends.received(received)) {
             acks.resending();
         }
+        if (rejected != null && received.qos().acknowledged() && !passes(received, rejected)) {
+            return;
+        }
         Publish packet = connection.timed(received);
 
         if (denial != null) {
@@ -200,6 +220,46 @@ public final class PublishFlow implements AckQueue.Sink {
             case AT_LEAST_ONCE -> atLeastOnce(packet, route);
             case EXACTLY_ONCE -> exactlyOnce(packet, route);
         }
+    }
+
+    /** Whether a message is handled although others await their retransmission. */
+    private boolean passes(Publish packet, RejectedMessages earlier) {
+        boolean behind = earlier.precede(packet.packetId(), packet.qos(), topic(packet));
+        if (earlier.contains(packet.packetId())) {
+            // Some libraries retransmit on a timer. A new attempt must not pass messages in flight,
+            // and a clean session's QoS 2 message would reach the other receivers twice.
+            if (behind || packet.qos() != QoS.AT_LEAST_ONCE || hasMessagesInFlight()) {
+                return false;
+            }
+            Objects.requireNonNull(resends).restart();
+            acks.resending();
+            return true;
+        }
+        if (!earlier.admitsAnother()) {
+            return false;
+        }
+        if (behind) {
+            quota.take();
+            answer(packet, BEHIND_REJECTED);
+        }
+        return !behind;
+    }
+
+    private boolean hasMessagesInFlight() {
+        return acks.size() > 0 || (atSession != null && !atSession.isEmpty());
+    }
+
+    /** Whether the client has to reconnect and retransmit if the connection ends now. */
+    public boolean needsRetransmission() {
+        return rejectsByClosing && (rejected != null || hasMessagesInFlight());
+    }
+
+    private static String topic(Publish packet) {
+        return packet.message().topic().name();
+    }
+
+    private void answer(Publish packet, PublishOutcome outcome) {
+        acks.answer(packet.packetId(), packet.qos(), topic(packet), outcome);
     }
 
     /** Call before any further packet of the client is handled. */
@@ -239,6 +299,10 @@ public final class PublishFlow implements AckQueue.Sink {
                 countFanOut(packet, route);
                 pace(packet);
                 detectBridge(packet);
+                if (rejectsByClosing) {
+                    atSession = atSession == null ? new HashMap<>() : atSession;
+                    atSession.put(packet.packetId(), topic(packet));
+                }
                 durable.received(packet, attempt(packet), Boolean.TRUE.equals(isBridge));
             }
             case TransientLink transientLink -> {
@@ -246,16 +310,16 @@ public final class PublishFlow implements AckQueue.Sink {
                     quota.take();
                     route(packet, route, match(route));
                 } else {
-                    repeated(packet.packetId());
+                    repeated(packet);
                 }
             }
         }
     }
 
     /** A retransmission is acknowledged in order, but not published again [MQTT-4.3.3-10]. */
-    private void repeated(int packetId) {
-        if (!acks.isPending(packetId, QoS.EXACTLY_ONCE)) {
-            acks.answer(packetId, QoS.EXACTLY_ONCE, STORED);
+    private void repeated(Publish packet) {
+        if (!acks.isPending(packet.packetId(), QoS.EXACTLY_ONCE)) {
+            answer(packet, STORED);
         }
     }
 
@@ -271,7 +335,7 @@ public final class PublishFlow implements AckQueue.Sink {
     /** True if the outcome comes later. */
     private boolean route(Publish packet, PublishRoute route, Match match) {
         detectBridge(packet);
-        PendingAck ack = new PendingAck(acks, packet.packetId(), packet.qos());
+        PendingAck ack = new PendingAck(acks, packet.packetId(), packet.qos(), topic(packet));
         Publication publication = publication(packet);
         if (resends == null
                 && session instanceof DurableLink
@@ -280,7 +344,7 @@ public final class PublishFlow implements AckQueue.Sink {
         }
         PublishOutcome outcome = broker.router().publish(publication, match, ack);
         if (outcome != null) {
-            acks.answer(packet.packetId(), packet.qos(), outcome);
+            answer(packet, outcome);
         } else {
             countFanOut(packet, route);
             pace(packet);
@@ -311,13 +375,52 @@ public final class PublishFlow implements AckQueue.Sink {
     public void fromSession(List<Packet> packets) {
         for (Packet packet : packets) {
             if (packet instanceof Pubrec pubrec) {
-                pacing.acknowledged(pubrec.packetId());
-                answered(
-                        pubrec.packetId(),
-                        pubrec.reason(),
-                        OutcomeCodes.ofPeer(pubrec.reason(), pubrec.reasonString()));
+                int packetId = pubrec.packetId();
+                PublishOutcome outcome =
+                        OutcomeCodes.ofPeer(pubrec.reason(), pubrec.reasonString());
+                String topic = atSession == null ? null : atSession.remove(packetId);
+                pacing.acknowledged(packetId);
+                if (rejectsByClosing && outcome.needsRetry()) {
+                    logFailure(outcome);
+                    reject(
+                            packetId,
+                            QoS.EXACTLY_ONCE,
+                            Objects.requireNonNullElse(topic, ""),
+                            outcome);
+                } else {
+                    answered(packetId, pubrec.reason(), outcome);
+                }
             }
         }
+    }
+
+    /** A new leader would store a message in flight ahead of one that its predecessor rejected. */
+    public void leaderChanged() {
+        RejectedMessages earlier = rejected;
+        if (earlier != null
+                && atSession != null
+                && atSession.entrySet().stream()
+                        .anyMatch(
+                                it ->
+                                        earlier.precede(
+                                                it.getKey(), QoS.EXACTLY_ONCE, it.getValue()))) {
+            earlier.closeConnection();
+        }
+    }
+
+    /** Leaves a message unacknowledged. */
+    private void reject(int packetId, QoS qos, String topic, PublishOutcome outcome) {
+        if (rejected == null) {
+            rejected =
+                    new RejectedMessages(
+                            connection,
+                            broker.limits().receiveMaximum(),
+                            RejectedMessages.delayMillis(
+                                    broker.limits().publishTimeoutMillis(),
+                                    broker.clock().millis() - connectedAtMillis),
+                            Objects.requireNonNullElse(outcome.cause(), "the leader is changing"));
+        }
+        rejected.add(packetId, qos, topic);
     }
 
     private Publication publication(Publish packet) {
@@ -355,6 +458,13 @@ public final class PublishFlow implements AckQueue.Sink {
     }
 
     private void answered(int packetId, ReasonCode reason, PublishOutcome outcome) {
+        if (rejected != null) {
+            rejected.remove(packetId);
+            if (rejected.isEmpty()) {
+                rejected.stop();
+                rejected = null;
+            }
+        }
         if (resends != null) {
             resends.answered(packetId, reason);
         } else if (reason.isError() && outcome.needsRetry() && entry == PublishEntry.CLIENT) {
@@ -367,7 +477,7 @@ public final class PublishFlow implements AckQueue.Sink {
         if (!riskLogged) {
             riskLogged = true;
             LOG.info(
-                    "client {} at {} must publish a rejected message again; if its library hides reason codes, as Paho does, the message is lost: set listeners.{}.disconnectOnRejection to true (logged once per connection)",
+                    "client {} at {} must publish a rejected message again; if its library hides reason codes, as Paho does, the message is lost, because listeners.{}.disconnectOnRejection is false (logged once per connection)",
                     client.id(),
                     connection.address(),
                     connection.listener().name());
@@ -385,7 +495,7 @@ public final class PublishFlow implements AckQueue.Sink {
         }
         if (packet.qos().acknowledged()) {
             quota.take();
-            acks.answer(packet.packetId(), packet.qos(), new Invalid(cause));
+            answer(packet, new Invalid(cause));
         }
     }
 
@@ -441,16 +551,16 @@ public final class PublishFlow implements AckQueue.Sink {
                 && !client.isV5()
                 && session instanceof TransientLink link
                 && !link.receive(packet.packetId())) {
-            repeated(packet.packetId());
+            repeated(packet);
             return;
         }
         quota.take();
-        acks.answer(packet.packetId(), packet.qos(), DENIED);
+        answer(packet, DENIED);
     }
 
     /** Acknowledges a message that has been stored and delivered everywhere, or has failed. */
     @Override
-    public void acknowledge(int packetId, QoS qos, PublishOutcome outcome) {
+    public void acknowledge(int packetId, QoS qos, String topic, PublishOutcome outcome) {
         pacing.acknowledged(packetId);
         if (acks.size() == 0) {
             sparse.idle();
@@ -458,16 +568,16 @@ public final class PublishFlow implements AckQueue.Sink {
         if (connection.isClosed()) {
             return;
         }
-        String cause = outcome.cause();
-        if (cause != null && !(outcome instanceof Invalid) && !failureLogged) {
-            failureLogged = true;
-            LOG.info(
-                    "client {} at {}: its messages can't be stored ({}); logged once per connection",
-                    client.id(),
-                    connection.address(),
-                    cause);
+        logFailure(outcome);
+        if (rejectsByClosing
+                && (outcome.needsRetry()
+                        || (rejected != null && rejected.precede(packetId, qos, topic)))) {
+            reject(packetId, qos, topic, outcome);
+            quota.sent(new Puback(packetId)); // the client's other packets are still read
+            return;
         }
-        if (connection.listener().compatibility().closesOn(outcome, client)) {
+        String cause = outcome.cause();
+        if (!client.isV5() && !OutcomeCodes.mqtt3Acknowledges(outcome)) {
             connection.close(
                     OutcomeCodes.mqtt5(outcome, true),
                     "message "
@@ -491,6 +601,17 @@ public final class PublishFlow implements AckQueue.Sink {
         }
         // [MQTT-4.3.3-8] [MQTT3-4.3.3-2]
         send(new Pubrec(packetId, reason, cause, UserProperties.NONE));
+    }
+
+    private void logFailure(PublishOutcome outcome) {
+        if (outcome.cause() != null && !(outcome instanceof Invalid) && !failureLogged) {
+            failureLogged = true;
+            LOG.info(
+                    "client {} at {}: its messages can't be stored ({}); logged once per connection",
+                    client.id(),
+                    connection.address(),
+                    outcome.cause());
+        }
     }
 
     /**
@@ -524,6 +645,9 @@ public final class PublishFlow implements AckQueue.Sink {
     public void ended() {
         sparse.release();
         acks.clear();
+        if (rejected != null) {
+            rejected.stop();
+        }
         if (throttle != null) {
             throttle.stop();
         }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks the current attempt of a client that resends rejected messages. A client starts a new
  * attempt by reconnecting. A bridge instead waits for all responses, and then resends on the same
- * connection.
+ * connection, and so do libraries that retransmit on a timer.
  */
 final class Resends {
 
@@ -39,8 +39,12 @@ final class Resends {
         if (rejectedIds == null || !packet.dup() || !rejectedIds.get(packet.packetId())) {
             return false;
         }
+        restart();
+        return true;
+    }
+
+    void restart() {
         rejectedIds = null;
         attempt = attempt.next();
-        return true;
     }
 }

@@ -36,7 +36,6 @@ import io.carillon.shard.api.SessionState;
 import io.carillon.shard.api.ShardFeatures;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The link to a durable session. Packets go to its shard in one batch per turn. */
@@ -161,21 +160,21 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
     /** Returns false if it has closed the connection. */
     private boolean rejected(Pubrec packet) {
         PublishOutcome outcome = OutcomeCodes.ofPeer(packet.reason(), packet.reasonString());
-        boolean closes = connection.listener().compatibility().closesOn(outcome, client);
+        if (outcome.needsRetry()
+                && connection.listener().compatibility().rejectsByClosing(client)) {
+            quota.sent(packet);
+            return true; // PublishFlow closes the connection later
+        }
+        boolean closes = !client.isV5() && !OutcomeCodes.mqtt3Acknowledges(outcome);
         ReasonCode reason =
                 client.isV5()
-                                && !closes
                                 && !relayed
                                 && attempt == null
                                 && DiskSpace.isShortage(outcome.cause())
                         ? ReasonCode.QUOTA_EXCEEDED
                         : OutcomeCodes.mqtt5(outcome, true);
         if (closes) {
-            connection.close(
-                    reason,
-                    "a QoS 2 message could not be stored: "
-                            + Objects.requireNonNullElse(
-                                    outcome.cause(), "the leader is changing"));
+            connection.close(reason, "a QoS 2 message could not be stored: " + outcome.cause());
             return false;
         }
         connection.write(

@@ -67,6 +67,7 @@ final class QueueOverflowTest extends AccessFixture {
     @Test
     void aProtectedClassOverridesTheDropPolicy() throws Exception {
         start(
+                DISCONNECT_KEY + "=false",
                 "mqtt.queue.policy=drop-oldest",
                 "classes.backends.users=ann",
                 "classes.backends.whenFull=slow",
@@ -83,7 +84,7 @@ final class QueueOverflowTest extends AccessFixture {
     @CsvSource({"1, 0", "2, 600"})
     void doctorNamesTheSettingOnceARejectionMayHaveBeenHidden(int qos, int expiry)
             throws Exception {
-        startProtected(false);
+        startProtected();
         try (UserClient writer = new UserClient(mqtt(), "w", null, null, expiry, null)) {
             assertTrue(writer.publishes("a"));
             assertFalse(ok("GET checkup", "").toString().contains(DISCONNECT_KEY));
@@ -101,8 +102,11 @@ final class QueueOverflowTest extends AccessFixture {
 
     @ParameterizedTest
     @CsvSource({"1, 0", "2, 0", "2, 600"})
-    void aListenerCanCloseOnTemporaryRejectionsOnly(int qos, int expiry) throws Exception {
-        startProtected(true);
+    void aDefaultListenerClosesOnTemporaryRejectionsOnly(int qos, int expiry) throws Exception {
+        start(
+                "mqtt.publishTimeout=2s",
+                "workQueues.jobs.filter=a",
+                "workQueues.jobs.maxMessages=1");
         try (UserClient writer = new UserClient(mqtt(), "w", null, null, expiry, null)) {
             assertFalse(writer.publishes("$SYS/denied"));
             assertTrue(writer.publishes("a"));
@@ -114,9 +118,9 @@ final class QueueOverflowTest extends AccessFixture {
         assertFalse(ok("GET checkup", "").toString().contains(DISCONNECT_KEY));
     }
 
-    private void startProtected(boolean disconnects) throws Exception {
+    private void startProtected() throws Exception {
         start(
-                DISCONNECT_KEY + "=" + disconnects,
+                DISCONNECT_KEY + "=false",
                 "classes.backends.users=ann",
                 "classes.backends.whenFull=slow",
                 "classes.backends.queue.maxMessages=1");

@@ -30,7 +30,7 @@ final class AckQueueTest implements AckQueue.Sink {
     private boolean mqtt3;
 
     @Override
-    public void acknowledge(int packetId, QoS qos, PublishOutcome result) {
+    public void acknowledge(int packetId, QoS qos, String topic, PublishOutcome result) {
         ReasonCode outcome = OutcomeCodes.mqtt5(result, false);
         seen.add(packetId + " " + outcome.name());
     }
@@ -49,8 +49,8 @@ final class AckQueueTest implements AckQueue.Sink {
     @ValueSource(booleans = {true, false})
     void onlyAClientThatResendsCanBeOvertaken(boolean resends) {
         mqtt3 = resends;
-        PendingAck first = new PendingAck(acks, 1, QoS.AT_LEAST_ONCE);
-        PendingAck second = new PendingAck(acks, 2, QoS.AT_LEAST_ONCE);
+        PendingAck first = new PendingAck(acks, 1, QoS.AT_LEAST_ONCE, "a");
+        PendingAck second = new PendingAck(acks, 2, QoS.AT_LEAST_ONCE, "a");
         assertFalse(second.wouldOvertake());
         first.notSent();
         acks.clear();
@@ -60,10 +60,10 @@ final class AckQueueTest implements AckQueue.Sink {
 
     @Test
     void aKnownOutcomeWaitsOnlyBehindOneThatIsOpen() {
-        acks.answer(1, QoS.AT_LEAST_ONCE, STORED);
-        PendingAck stored = new PendingAck(acks, 2, QoS.AT_LEAST_ONCE);
+        acks.answer(1, QoS.AT_LEAST_ONCE, "a", STORED);
+        PendingAck stored = new PendingAck(acks, 2, QoS.AT_LEAST_ONCE, "a");
         acks.await(stored);
-        acks.answer(3, QoS.AT_LEAST_ONCE, DENIED);
+        acks.answer(3, QoS.AT_LEAST_ONCE, "a", DENIED);
         assertEquals(List.of("1 SUCCESS"), seen);
         stored.done(STORED);
         assertEquals(List.of("1 SUCCESS", "2 SUCCESS", "3 NOT_AUTHORIZED"), seen);
@@ -71,7 +71,7 @@ final class AckQueueTest implements AckQueue.Sink {
 
     @Test
     void anOutcomeThatCameWhileTheMessageWasRoutedIsNotLost() {
-        PendingAck early = new PendingAck(acks, 1, QoS.AT_LEAST_ONCE);
+        PendingAck early = new PendingAck(acks, 1, QoS.AT_LEAST_ONCE, "a");
         early.done(new Dropped("full"));
         acks.await(early);
         assertEquals(List.of("1 QUOTA_EXCEEDED"), seen);

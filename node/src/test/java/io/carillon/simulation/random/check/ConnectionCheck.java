@@ -135,12 +135,16 @@ public record ConnectionCheck(RunContext run, Findings findings, Client client) 
                         Excuse.POSTPONED)
                 .unless(
                         run.settings.rejectsByClosing(client.options.version)
-                                && connection.wasHeldBack(end),
+                                && connection.wasHeldBack(end)
+                                // An earlier disconnect would make a storm of reconnects.
+                                && (end >= connection.openedAt + run.settings.rejectionMillis()
+                                        || !run.health.wereAllShardsSteady(end - 1_000, end)),
                         Excuse.FULL_QUEUE)
                 .unless(mayYieldToAbandoned(connection, end), Excuse.RACE)
                 // The end of the run checks that the client is served again.
                 .degradesIf(
-                        run.faultPeriods.touch(end, end),
+                        run.faultPeriods.touch(end, end)
+                                || endsInTimeAfterRejection(connection, end),
                         connection.wasAccepted()
                                 ? Degradation.DISCONNECTED
                                 : Degradation.CONNECT_REFUSED)
@@ -180,6 +184,11 @@ public record ConnectionCheck(RunContext run, Findings findings, Client client) 
                             run.faultPeriods.coverDelay(
                                     deadline, Math.min(request.answeredAt, connection.endedAt)),
                             Degradation.LATE_RESPONSE)
+                    .degradesIf(
+                            message != null
+                                    && request.answeredAt == NEVER
+                                    && endsInTimeAfterRejection(connection, sentAt),
+                            Degradation.REQUEST_REJECTED)
                     .require(
                             request.answeredAt <= deadline,
                             connection,
@@ -215,6 +224,27 @@ public record ConnectionCheck(RunContext run, Findings findings, Client client) 
                             "without a fault or limit for",
                             request);
         }
+    }
+
+    /**
+     * Whether a fault may have caused a rejection without a reason code by that time, and the
+     * connection then ended soon enough for its client to retransmit.
+     */
+    private boolean endsInTimeAfterRejection(Connection connection, long millis) {
+        return run.settings.rejectsByClosing(client.options.version)
+                && connection.requests.stream()
+                        .filter(each -> each.message != null && each.answeredAt == NEVER)
+                        .mapToLong(each -> each.sentAt)
+                        .filter(
+                                at ->
+                                        at <= millis
+                                                && run.faultPeriods.touch(at, at + RESPONSE_MILLIS))
+                        .map(at -> run.faultPeriods.endOf(at + RESPONSE_MILLIS))
+                        .map(
+                                at ->
+                                        connection.deadlines.after(
+                                                at + run.settings.rejectionMillis(), 500))
+                        .anyMatch(deadline -> connection.observedUntil() <= deadline);
     }
 
     /** Extra time for a CONNECT: up to 3 s for an earlier will that added partitions delay. */
@@ -259,11 +289,13 @@ public record ConnectionCheck(RunContext run, Findings findings, Client client) 
         return deadline > from + 25_000;
     }
 
-    /** [MQTT-4.6.0-2] and [MQTT-4.6.0-3]. */
+    /** [MQTT-4.6.0-2] and [MQTT-4.6.0-3]. A rejection without a reason code gets no response. */
     private void checkResponseOrder(Connection connection) {
         Map<QoS, Request> latest = new EnumMap<>(QoS.class);
         for (Request request : connection.requests) {
             if (request.message != null
+                    && (request.answeredAt != NEVER
+                            || !run.settings.rejectsByClosing(client.options.version))
                     && latest.put(request.message.qos, request) instanceof Request earlier
                     && earlier.answeredAt > request.answeredAt) {
                 findings.report(

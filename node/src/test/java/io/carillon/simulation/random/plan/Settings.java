@@ -26,8 +26,9 @@ public final class Settings {
         if (plan.has(Feature.EVICTION) || plan.has(Feature.BROADCASTS)) {
             draw("mqtt.sessions.offlineInMemory", 0, 0, 8, 32);
         }
-        if (!plan.has(Feature.STREAM_BUDGET)) { // CompetingStreams keeps a stream full
-            sometimes(DISCONNECT_ON_REJECTION, true);
+        // CompetingStreams keeps a stream full.
+        if (plan.has(Feature.STREAM_BUDGET) || plan.chance("reason codes", 50)) {
+            set(DISCONNECT_ON_REJECTION, false);
         }
         if (plan.has(Feature.RELAXED_FSYNC)) {
             draw("storage.fsync", "os", "10ms", "1s");
@@ -79,7 +80,16 @@ public final class Settings {
 
     /** Whether such a client is disconnected on a temporary rejection, and so retransmits. */
     public boolean rejectsByClosing(MqttVersion version) {
-        return !version.hasProperties() || has(DISCONNECT_ON_REJECTION);
+        return !version.hasProperties() || !has(DISCONNECT_ON_REJECTION);
+    }
+
+    /**
+     * How long a connection lasts at least, and at most after a rejection without a reason code.
+     */
+    public long rejectionMillis() {
+        return 1_000
+                * Long.parseLong(
+                        values.getOrDefault("mqtt.publishTimeout", "30s").replace("s", ""));
     }
 
     public int number(String key, int otherwise) {
