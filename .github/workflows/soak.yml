@@ -73,9 +73,9 @@ jobs:
         working-directory: helm/e2e
       - run: |
           docker build -f docker/Dockerfile -t carillon:current .
-          git archive 7cd542f0 | docker build -f docker/Dockerfile -t carillon:7cd542f0 -
+          git archive 893e76f3 | docker build -f docker/Dockerfile -t carillon:893e76f3 -
           kind create cluster --wait 5m
-          kind load docker-image carillon:current carillon:7cd542f0
+          kind load docker-image carillon:current carillon:893e76f3
           kubectl --context kind-kind patch storageclass standard -p '{"allowVolumeExpansion": true}'
       - run: .ci/soak helm
         env:

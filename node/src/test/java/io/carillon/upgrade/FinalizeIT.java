@@ -40,7 +40,7 @@ final class FinalizeIT {
     private static final String ADDED = "added-while-mixed";
 
     /** The last release that lacks this build's feature level. */
-    private static final Release LOWER = Release.SIXTH;
+    private static final Release LOWER = Release.SEVENTH;
 
     @TempDir Path folder;
 
@@ -49,7 +49,7 @@ final class FinalizeIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "FIFTH"})
+    @EnumSource(names = {"SECOND", "SEVENTH"})
     void aStandaloneNodeKeepsAllItsData(Release release) throws IOException {
         Archive standalone = new Archive(release, 1);
         try (Nodes nodes = standalone.unpack(folder)) {
@@ -63,7 +63,7 @@ final class FinalizeIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "FIFTH"})
+    @EnumSource(names = {"SECOND", "SEVENTH"})
     @Tag("soak")
     void aReleaseOfALowerLevelRefusesAFinalizedStandaloneNode(Release release) throws IOException {
         try (Nodes nodes = new Archive(release, 1).unpack(folder)) {
@@ -80,14 +80,14 @@ final class FinalizeIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"THIRD", "FOURTH"})
+    @EnumSource(names = {"THIRD", "FOURTH", "FIFTH", "SIXTH"})
     @Tag("soak")
     void aStandaloneNodeAtALevelInBetweenKeepsAllItsData(Release release) throws IOException {
         aStandaloneNodeKeepsAllItsData(release);
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"THIRD", "FOURTH", "FIFTH"})
+    @EnumSource(names = {"THIRD", "FOURTH", "FIFTH", "SIXTH"})
     @Tag("soak")
     void anOlderReleaseFindsAllThatWasStoredAtItsLevel(Release release) throws IOException {
         storeAndRollBack(release);
@@ -126,7 +126,7 @@ final class FinalizeIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "THIRD", "FOURTH", "FIFTH"})
+    @EnumSource(names = {"SECOND", "THIRD", "FOURTH", "FIFTH", "SIXTH"})
     @Tag("soak")
     void aClusterAtAnotherLevelKeepsItsState(Release release) throws IOException {
         upgradeCluster(release);
@@ -230,6 +230,10 @@ final class FinalizeIT {
                         new ImportedHashes(),
                         new StreamOrigins(),
                         new BlockedKeys(),
+                        new Tenants(),
+                        new StoredLimits(),
+                        new BlockedRule(),
+                        new BridgedStatuses(),
                         new SuspendedWills(),
                         new UnfinishedReplay(),
                         new FullSink(),

@@ -40,7 +40,7 @@ final class ManagedBridge implements Part {
         subscriber.disconnect();
     }
 
-    private static String remote(Nodes nodes) {
+    static String remote(Nodes nodes) {
         InetSocketAddress address = nodes.mqtt();
         return "--set=remotes=" + address.getHostString() + ":" + address.getPort();
     }

@@ -23,6 +23,7 @@ import io.carillon.record.QueueGap;
 import io.carillon.record.Queued;
 import io.carillon.record.RefusalRow;
 import io.carillon.record.Rows;
+import io.carillon.record.RuleOutboxRow;
 import io.carillon.record.SessionRow;
 import io.carillon.storage.Batch;
 import io.carillon.storage.Cursor;
@@ -222,7 +223,8 @@ public final class StoredRows implements AutoCloseable {
             case "eb", "el" -> BroadcastRow.decode(value);
             case "ec" -> EvictedRow.decode(value);
             case "et" -> EvictedTotals.decode(value);
-            case "fd", "fo" -> PendingMessage.decode(value);
+            case "fd", "fo", "fr" -> PendingMessage.decode(value);
+            case "fq" -> RuleOutboxRow.decode(value);
             case "fb" -> LoanRow.decode(value);
             case "fa" -> FormerFilters.decode(value);
             case "fg" -> QueueGap.decode(value);

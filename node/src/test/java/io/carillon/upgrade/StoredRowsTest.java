@@ -33,7 +33,6 @@ final class StoredRowsTest {
                     "Ban.exemptsAdmins", // in a ban by the operate role
                     "InboundRow.fromBackup", // after a restore
                     "JobFailures.deadReason", // while the dead-letter queue is full
-                    "PendingMessage.picks", // while the outbox publishes the message
                     "StreamCursor.gap", // until an overtaken reader's next message
                     "Unordered.scanMillis", // once messages have expired out of order
                     "Unordered.scanSeq");
