@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.simulation.random.history.Check;
 import io.carillon.simulation.random.history.Degradation;
+import io.carillon.simulation.random.history.Excuse;
 import io.carillon.simulation.random.history.Finding;
 import io.carillon.simulation.random.history.Health;
 import io.carillon.simulation.random.history.Impact;
+import io.carillon.simulation.random.history.Miss;
+import io.carillon.simulation.random.history.Obligation;
 import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.random.plan.Plan;
 import io.carillon.simulation.world.SimNode;
@@ -99,9 +102,35 @@ class ClassificationTest {
     }
 
     @Test
+    void anExcusedMissIsReportedByObligationAndCause() {
+        Result result =
+                Run.of(
+                        CALM,
+                        false,
+                        run -> {
+                            for (boolean met : List.of(true, false)) {
+                                run.findings
+                                        .owe(Obligation.LAST_STATUS)
+                                        .unless(true, Excuse.NODE_FAULT)
+                                        .require(met, "met:", met);
+                            }
+                        });
+        Summary summary = new Summary();
+        summary.add(result);
+
+        assertEquals(List.of(), result.violations());
+        assertEquals(
+                List.of(new Finding(Check.P6_RETAINED, "met: false")),
+                result.misses().get(new Miss(Obligation.LAST_STATUS, Excuse.NODE_FAULT)));
+        assertTrue(
+                summary.toString().matches("(?s).*LAST_STATUS NODE_FAULT +1 +1.0000 +1 +\\[1].*"),
+                summary::toString);
+    }
+
+    @Test
     void theRateCountsRunsAndNamesTheirSeeds() {
         Finding late = new Finding(Check.LATENCY, "late");
-        DegradationRates rates = new DegradationRates();
+        Rates<Degradation> rates = new Rates<>("Degradation");
         rates.add(7, Map.of(Degradation.LATE_RESPONSE, List.of(late, late)));
         rates.add(
                 5,
@@ -115,10 +144,10 @@ class ClassificationTest {
 
         assertEquals(
                 """
-                Degradation               runs  per run  findings  seeds
-                LATE_RESPONSE                2   0.5000         3  [5, 7]
-                LATE_WILL                    1   0.2500         1  [5]
-                any                          2   0.5000         4
+                Degradation                               runs  per run  findings  seeds
+                LATE_RESPONSE                                2   0.5000         3  [5, 7]
+                LATE_WILL                                    1   0.2500         1  [5]
+                any                                          2   0.5000         4
                 """,
                 rates.toString());
     }

@@ -51,7 +51,7 @@ class FixedSeedsTest {
     @AfterAll
     static void degradationsAreRare() {
         assertTrue(
-                SUMMARY.degradations.degradedRuns() <= 1 + SUMMARY.runs() / 100,
+                SUMMARY.degradations.affectedRuns() <= 1 + SUMMARY.runs() / 100,
                 SUMMARY.degradations::toString);
     }
 

@@ -4,6 +4,7 @@ import io.carillon.simulation.random.history.Check;
 import io.carillon.simulation.random.history.Degradation;
 import io.carillon.simulation.random.history.Finding;
 import io.carillon.simulation.random.history.JudgedShares;
+import io.carillon.simulation.random.history.Miss;
 import io.carillon.simulation.random.history.RareState;
 import io.carillon.simulation.random.plan.Fault;
 import io.carillon.simulation.random.plan.Plan;
@@ -28,6 +29,7 @@ record Result(
         JudgedShares shares,
         List<Finding> violations,
         Map<Degradation, List<Finding>> degradations,
+        Map<Miss, List<Finding>> misses,
         List<String> trace) {
     Optional<Finding> failure() {
         return violations.stream().findFirst();

@@ -129,6 +129,7 @@ final class Run {
                 run.findings.shares,
                 run.findings.violations(),
                 run.findings.degradations(),
+                run.findings.misses(),
                 run.trace.lines());
     }
 

@@ -167,6 +167,16 @@ public final class Simulator implements Callable<Integer> {
             System.out.println(String.join("\n", result.trace()));
         }
         System.out.println("Seed " + seed + " has the trace hash " + result.hash());
+        result.misses()
+                .forEach(
+                        (kind, all) ->
+                                System.out.println(
+                                        "EXCUSED "
+                                                + kind
+                                                + " ("
+                                                + all.size()
+                                                + "), first "
+                                                + all.getFirst()));
         report(result, Objects.requireNonNullElse(reduceRuns, 0));
     }
 

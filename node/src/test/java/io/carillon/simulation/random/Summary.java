@@ -1,7 +1,9 @@
 package io.carillon.simulation.random;
 
 import io.carillon.simulation.random.history.Check;
+import io.carillon.simulation.random.history.Degradation;
 import io.carillon.simulation.random.history.JudgedShares;
+import io.carillon.simulation.random.history.Miss;
 import io.carillon.simulation.random.history.Obligation;
 import io.carillon.simulation.random.history.RareState;
 import io.carillon.simulation.random.plan.Fault;
@@ -18,7 +20,8 @@ final class Summary {
     private final Map<Check, Integer> violated = new EnumMap<>(Check.class);
     final JudgedShares allRuns = new JudgedShares();
     final JudgedShares singleFaultRuns = new JudgedShares();
-    final DegradationRates degradations = new DegradationRates();
+    final Rates<Degradation> degradations = new Rates<>("Degradation");
+    private final Rates<Miss> misses = new Rates<>("Excused miss, and its cause");
     private long runs;
     private long millis;
     private long acknowledged;
@@ -36,6 +39,7 @@ final class Summary {
         result.violations()
                 .forEach(violation -> violated.merge(violation.check(), 1, Integer::sum));
         degradations.add(result.plan().seed(), result.degradations());
+        misses.add(result.plan().seed(), result.misses());
         return ++runs;
     }
 
@@ -57,11 +61,15 @@ final class Summary {
     private String judged() {
         StringBuilder table =
                 new StringBuilder(
-                        "%-24s %-17s %-17s %s%n"
-                                .formatted("Judged", "single-fault runs", "all runs", "excuses"));
+                        "%-25s %-17s %-17s %s%n"
+                                .formatted(
+                                        "Without a possible excuse",
+                                        "single-fault runs",
+                                        "all runs",
+                                        "possible excuses"));
         for (Obligation each : Obligation.values()) {
             table.append(
-                    "%-24s %3d %% of %-8d %3d %% of %-8d %s%n"
+                    "%-25s %3d %% of %-8d %3d %% of %-8d %s%n"
                             .formatted(
                                     each,
                                     singleFaultRuns.percent(each),
@@ -76,6 +84,7 @@ final class Summary {
     @Override
     public synchronized String toString() {
         return judged()
+                + misses
                 + degradations
                 + """
                 Faults: %s

@@ -1,6 +1,6 @@
 package io.carillon.simulation.random.history;
 
-/** Why an obligation was exempt from its check. */
+/** A cause that permits the miss of an obligation. The manual has a row for each. */
 public enum Excuse {
     /** The publisher's or receiver's own node had a fault, or too many nodes had one. */
     NODE_FAULT,
@@ -9,6 +9,10 @@ public enum Excuse {
     /** A fault postponed the deadline until it could no longer be observed. */
     POSTPONED,
     CLIENT_LINK,
+    /** The publisher got no acknowledgement, and did not publish the message again. */
+    UNACKNOWLEDGED,
+    /** A restarted bridge cannot tell a remote deletion from a topic that it may not read. */
+    BRIDGE_RESTART,
     FULL_QUEUE,
     EXPIRY,
     FEATURE_LEVEL,

@@ -7,13 +7,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The first violation of each check, all degradations, and the rare states that were reached. */
+/**
+ * The first violation of each check, all degradations and excused misses, and the rare states that
+ * were reached.
+ */
 public final class Findings {
     private final Map<Check, Finding> violations = new LinkedHashMap<>();
     private final Map<Degradation, List<Finding>> degradations = new EnumMap<>(Degradation.class);
+    private final Map<Miss, List<Finding>> misses = new TreeMap<>();
     private final Set<RareState> reached = EnumSet.noneOf(RareState.class);
 
     public final JudgedShares shares = new JudgedShares();
@@ -21,7 +26,7 @@ public final class Findings {
     /** The losses that full queues explain, of all receivers but the sink. */
     public long queueDrops;
 
-    /** One instance of an obligation. Its excuse must not depend on whether it was met. */
+    /** One instance of an obligation. An excuse does not exempt it, but explains a miss. */
     public final class Claim {
         private final Obligation obligation;
         private @Nullable Excuse excuse;
@@ -50,13 +55,16 @@ public final class Findings {
             return this;
         }
 
-        /** Counts the obligation, and reports it if it was neither met nor excused. */
+        /** Judges the obligation. A miss is excused, a degradation, or else a violation. */
         public void require(boolean met, Object... parts) {
             shares.count(obligation, excuse);
-            if (met || excuse != null) {
+            if (met) {
                 return;
             }
-            if (degradation == null) {
+            if (excuse != null) {
+                instancesOf(new Miss(obligation, excuse))
+                        .add(new Finding(obligation.check, Trace.join(parts)));
+            } else if (degradation == null) {
                 report(obligation.check, parts);
             } else {
                 degrade(degradation, obligation.check, parts);
@@ -75,6 +83,7 @@ public final class Findings {
     public void addAll(Findings other) {
         other.violations.forEach(violations::putIfAbsent);
         other.degradations.forEach((kind, all) -> instancesOf(kind).addAll(all));
+        other.misses.forEach((kind, all) -> instancesOf(kind).addAll(all));
         reached.addAll(other.reached);
         shares.add(other.shares);
     }
@@ -92,6 +101,10 @@ public final class Findings {
         return degradations.computeIfAbsent(kind, _ -> new ArrayList<>());
     }
 
+    private List<Finding> instancesOf(Miss kind) {
+        return misses.computeIfAbsent(kind, _ -> new ArrayList<>());
+    }
+
     public void reach(RareState state) {
         reached.add(state);
     }
@@ -102,6 +115,10 @@ public final class Findings {
 
     public Map<Degradation, List<Finding>> degradations() {
         return degradations;
+    }
+
+    public Map<Miss, List<Finding>> misses() {
+        return misses;
     }
 
     public List<Finding> all() {

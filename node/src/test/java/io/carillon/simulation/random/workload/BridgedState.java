@@ -8,9 +8,9 @@ import io.carillon.shard.api.Publication;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Clients;
 import io.carillon.simulation.random.client.Connection;
-import io.carillon.simulation.random.history.Check;
-import io.carillon.simulation.random.history.Degradation;
+import io.carillon.simulation.random.history.Excuse;
 import io.carillon.simulation.random.history.Findings;
+import io.carillon.simulation.random.history.Obligation;
 import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.world.SimNode;
@@ -113,25 +113,21 @@ final class BridgedState {
                 (topic, write) -> {
                     Published local = identify(here.get(topic));
                     Published distant = identify(there.get(topic));
-                    // After a restart, the bridge cannot tell this deletion from a hidden topic.
-                    boolean kept = topic.contains("/both/") && distant == null && isOwn(local);
-                    if (Objects.equals(local, distant) || kept || wasInterrupted(topic)) {
-                        return;
-                    }
-                    Object[] text = {
-                        topic,
-                        "is",
-                        local,
-                        "here, but",
-                        distant,
-                        "behind the bridge, after",
-                        write.message()
-                    };
-                    if (wasLostHere(write, distant)) {
-                        findings.degrade(Degradation.QOS0_LOST, Check.P6_RETAINED, text);
-                    } else {
-                        findings.report(Check.P6_RETAINED, text);
-                    }
+                    findings.owe(Obligation.LAST_VALUE)
+                            .unless(
+                                    topic.contains("/both/") && distant == null && isOwn(local),
+                                    Excuse.BRIDGE_RESTART)
+                            .unless(wasInterrupted(topic), Excuse.CLIENT_LINK)
+                            .unless(wasLostHere(write, distant), Excuse.NODE_FAULT)
+                            .require(
+                                    Objects.equals(local, distant),
+                                    topic,
+                                    "is",
+                                    local,
+                                    "here, but",
+                                    distant,
+                                    "behind the bridge, after",
+                                    write.message());
                 });
     }
 

@@ -12,7 +12,6 @@ import io.carillon.simulation.random.client.Clients;
 import io.carillon.simulation.random.client.Connection;
 import io.carillon.simulation.random.client.Connection.End;
 import io.carillon.simulation.random.client.Options;
-import io.carillon.simulation.random.history.Degradation;
 import io.carillon.simulation.random.history.Excuse;
 import io.carillon.simulation.random.history.Findings;
 import io.carillon.simulation.random.history.Inbox;
@@ -33,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * The dashboard sees every change. The backend falls behind, leaves and returns.
  */
 public final class DeviceStatus implements Workload {
+    private static final long WILL_DELAY_MILLIS_MAX = 6_000;
+
     private final RunContext run;
     private final Clients clients;
     private final Client dashboard;
@@ -158,6 +159,8 @@ public final class DeviceStatus implements Workload {
                                         each ->
                                                 each.options.reconnects
                                                         || each.connection() == null));
+        // Otherwise a delayed will that is not due yet would count as lost.
+        run.world.pass(WILL_DELAY_MILLIS_MAX);
         latecomer = clients.observer("latecomer").subscribe("status/+", QoS.EXACTLY_ONCE);
         latecomer.options.expirySeconds = 0;
         latecomer.goOnline();
@@ -228,14 +231,14 @@ public final class DeviceStatus implements Workload {
                         && (last.end != End.DISCONNECT || dashboard.session().inbox.has(last.will));
         Published expected = died ? last.will : birth;
         Published status = statusAt(latecomer, device);
-        boolean atQos0 =
-                !birth.qos.acknowledged() || last.end != null && !last.will.qos.acknowledged();
         findings.owe(Obligation.LAST_VALUE)
                 .unless(
                         status != null && !status.equals(last.will) && isUnrelayed(status, birth),
                         Excuse.FEATURE_LEVEL)
+                // A will always reaches the retained store, whatever its QoS.
                 .unless(
-                        atQos0
+                        !died
+                                && !birth.qos.acknowledged()
                                 && !run.health
                                         .failover()
                                         .isCalm(
@@ -302,13 +305,13 @@ public final class DeviceStatus implements Workload {
                                 && from <= current.acceptedAt,
                         Excuse.CLIENT_LINK)
                 // Only the publisher's resend would reach a shard that was unavailable.
-                .degradesIf(
+                .unless(
                         !status.isWill
                                 && status.qos.acknowledged()
                                 && !status.isAcknowledged()
                                 && !backend.options.resubscribes
                                 && run.faultPeriods.touch(status.sentAt, origin.observedUntil()),
-                        Degradation.UNACKNOWLEDGED_LOST)
+                        Excuse.UNACKNOWLEDGED)
                 .require(
                         status.equals(shown),
                         current,

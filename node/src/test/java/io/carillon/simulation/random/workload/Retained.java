@@ -273,13 +273,10 @@ public final class Retained implements Workload {
                     // The publisher knows that only some receivers may have such a message.
                     .unless(
                             last.stream().anyMatch(each -> !each.isAcknowledged()),
-                            Excuse.CLIENT_LINK)
+                            Excuse.UNACKNOWLEDGED)
                     .unless(
                             last.stream().anyMatch(each -> leaves(each, value))
                                     && mayLackCorrection(mirror, last),
-                            Excuse.RACE)
-                    .unless(
-                            last.stream().anyMatch(each -> mayMissSlowWrite(mirror, each)),
                             Excuse.RACE)
                     .unless(
                             run.plan.nodes() > 1
@@ -328,20 +325,6 @@ public final class Retained implements Workload {
                 || mirror.options.isPersistent()
                         && (correctedBy == NEVER
                                 || !run.health.shardOf(mirror.id).isCalm(from, correctedBy));
-    }
-
-    /** Whether a replay stopped waiting (2.5 s) for the write. Only clean sessions get it later. */
-    private static boolean mayMissSlowWrite(Client mirror, Published write) {
-        return mirror.options.isPersistent()
-                && mirror.connections.stream()
-                        .flatMap(each -> each.requests.stream())
-                        .anyMatch(
-                                request ->
-                                        request.type.equals("Subscribe")
-                                                && request.sentAt < write.acknowledgedAt
-                                                && request.answeredAt > write.sentAt + 2_500
-                                                && request.answeredAt != NEVER
-                                                && write.acknowledgedAt > write.sentAt + 2_500);
     }
 
     private static boolean leaves(Published write, Optional<Published> value) {
