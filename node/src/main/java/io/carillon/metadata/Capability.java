@@ -121,6 +121,9 @@ public enum Capability {
     RULES(FeatureLevel.V6),
     /** Older releases would ignore the limits of clients, users, groups and tenants. */
     STORED_LIMITS(FeatureLevel.V6),
+
+    /** An older leader would route a retransmitted QoS 2 message under another source. */
+    PUBLISH_SERIES(FeatureLevel.V7),
     ;
 
     private final int level;

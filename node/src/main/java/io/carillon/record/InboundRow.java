@@ -9,10 +9,13 @@ import java.util.List;
  * @param picks the members chosen for shared subscriptions
  * @param fromBackup true if the row was restored, so the client may have completed the exchange
  *     since
+ * @param fingerprint tells a retransmission from a new message with the same packet identifier; 0
+ *     if unknown
  */
-public record InboundRow(long number, List<SelectedMember> picks, boolean fromBackup) {
+public record InboundRow(
+        long number, List<SelectedMember> picks, boolean fromBackup, long fingerprint) {
     public InboundRow(long number, List<SelectedMember> picks) {
-        this(number, picks, false);
+        this(number, picks, false, 0);
     }
 
     public InboundRow {

@@ -217,11 +217,11 @@ public final class Rows {
     }
 
     public static byte[] encode(InboundRow inbound) {
-        FieldWriter row = RowFormat.begin(10 + 32 * inbound.picks().size());
+        FieldWriter row = RowFormat.begin(24 + 32 * inbound.picks().size());
         row.putNumber(inbound.number());
         SelectedMember.putAll(row, inbound.picks());
-        if (inbound.fromBackup()) {
-            row.putFlag(true); // earlier releases ignore it
+        if (inbound.fromBackup() || inbound.fingerprint() != 0) {
+            row.putFlag(inbound.fromBackup()).putNumber(inbound.fingerprint());
         }
         return row.toBytes();
     }
@@ -229,7 +229,10 @@ public final class Rows {
     public static InboundRow decodeInbound(byte[] value) {
         FieldReader row = RowFormat.open(value);
         return new InboundRow(
-                row.getNumber(), SelectedMember.getAll(row), !row.atEnd() && row.getFlag());
+                row.getNumber(),
+                SelectedMember.getAll(row),
+                !row.atEnd() && row.getFlag(),
+                row.atEnd() ? 0 : row.getNumber());
     }
 
     public static byte[] encode(DeduplicationRow origin) {

@@ -1,6 +1,5 @@
 package io.carillon.session;
 
-import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Pubcomp;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrec;
@@ -18,7 +17,6 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +69,7 @@ public final class Inbound {
     private @Nullable PublishAttempt attempt;
 
     private boolean aborted;
+    private boolean hasSeries;
 
     Inbound(long session) {
         this.session = session;
@@ -92,8 +91,10 @@ public final class Inbound {
      * since.
      */
     private enum Origin {
-        CLIENT,
-        EVICTION,
+        THIS_CONNECTION,
+        EARLIER_CONNECTION,
+        /** A leader has loaded it from its row. */
+        STORE,
         BACKUP
     }
 
@@ -102,20 +103,26 @@ public final class Inbound {
         private final int packetId;
         private final PublishSequence sequence;
         private final List<SelectedMember> picks;
+
+        /** 0 if its row has none, until it is retransmitted. */
+        private long fingerprint;
+
         private @Nullable PublishOutcome outcome;
         private State state = State.IDLE;
-        private Origin origin = Origin.CLIENT;
+        private Origin origin = Origin.THIS_CONNECTION;
         private boolean retry;
         private @Nullable PublishAttempt attempt;
         private long receivedMillis;
 
-        /** Held until PUBREC, since a refusal needs its fingerprint. */
-        private @Nullable Message message;
-
-        private Exchange(int packetId, PublishSequence sequence, List<SelectedMember> picks) {
+        private Exchange(
+                int packetId,
+                PublishSequence sequence,
+                List<SelectedMember> picks,
+                long fingerprint) {
             this.packetId = packetId;
             this.sequence = sequence;
             this.picks = picks;
+            this.fingerprint = fingerprint;
         }
 
         private boolean isUnanswered() {
@@ -146,10 +153,10 @@ public final class Inbound {
 
     /** Restores a stored exchange. Whether its message was routed is unknown. */
     void restore(int packetId, InboundRow row) {
-        PublishSequence sequence = new PublishSequence(session, row.number(), true);
-        Exchange exchange = new Exchange(packetId, sequence, row.picks());
+        PublishSequence sequence = PublishSequence.ofSession(session, row.number(), true);
+        Exchange exchange = new Exchange(packetId, sequence, row.picks(), row.fingerprint());
         exchange.state = State.RESTORED;
-        exchange.origin = row.fromBackup() ? Origin.BACKUP : Origin.CLIENT;
+        exchange.origin = row.fromBackup() ? Origin.BACKUP : Origin.STORE;
         restored++;
         open(exchange);
         restore(row.number());
@@ -206,24 +213,61 @@ public final class Inbound {
         for (Exchange each : exchanges.values()) {
             cameAgain(each);
             each.outcome = PublishOutcome.Stored.STORED;
-            each.origin = each.origin == Origin.BACKUP ? Origin.BACKUP : Origin.EVICTION;
         }
     }
 
     /**
-     * Ends an exchange from before an eviction if the packet is a new message with its identifier,
-     * as from a rebooted device. A retransmission would have DUP, or precede all new messages.
-     * After a restore, DUP alone decides, because the client has usually completed the exchange.
+     * Ends an exchange of an earlier connection if the packet is a new message with its identifier,
+     * as from a rebooted device.
      */
     public void closeIfForgotten(Publish packet, Effects effects) {
-        Exchange known = packet.dup() ? null : exchanges.get(packet.packetId());
-        if (known != null
-                && (known.origin == Origin.BACKUP
-                        || (known.origin == Origin.EVICTION && pastRestored))) {
+        Exchange known = exchanges.get(packet.packetId());
+        if (known != null && isAnotherMessage(packet, known)) {
             cameAgain(known);
             close(known.packetId);
             effects.append(new InboundCompleted(session, known.packetId));
         }
+    }
+
+    /**
+     * A retransmission has the same content. It also has DUP, or precedes all new messages. After a
+     * restore, DUP is required, because the client has usually completed the exchange.
+     */
+    private boolean isAnotherMessage(Publish packet, Exchange known) {
+        return switch (known.origin) {
+            case THIS_CONNECTION -> false; // [MQTT-4.3.3-10]
+            case EARLIER_CONNECTION -> differs(packet, known);
+            case STORE -> differs(packet, known) || (!packet.dup() && pastRestored);
+            case BACKUP -> differs(packet, known) || !packet.dup();
+        };
+    }
+
+    private static boolean differs(Publish packet, Exchange known) {
+        return known.fingerprint != 0
+                && known.fingerprint != RefusedPublishes.fingerprint(packet.message());
+    }
+
+    /** Lets a new message begin another {@link PublishSequence series}. */
+    public void allowSeries() {
+        hasSeries = true;
+    }
+
+    /**
+     * Numbers a new message. If restored ones may still be retransmitted, it begins another series,
+     * so that each shard still knows whether it has those.
+     */
+    private long nextNumber(Effects effects) {
+        if (!hasSeries) {
+            dropRestored(effects);
+        } else if (restored > 0 && lastNumber == lastRestored) {
+            lastNumber = PublishSequence.endOfSeries(lastNumber);
+        }
+        return ++lastNumber;
+    }
+
+    /** Whether a shard that has a new message would take that number for a duplicate. */
+    private boolean isHiddenByNewNumbers(long number) {
+        return PublishSequence.seriesOf(number) == PublishSequence.seriesOf(lastNumber);
     }
 
     public int open() {
@@ -244,8 +288,10 @@ public final class Inbound {
     @Nullable Exchange publish(
             Publish packet, List<SelectedMember> picks, long nowMillis, Effects effects) {
         Exchange known = exchanges.get(packet.packetId());
-        if (known != null && known.state == State.RESTORED && pastRestored) {
-            // Shards that have seen a higher number would take this message for a duplicate.
+        if (known != null
+                && known.state == State.RESTORED
+                && pastRestored
+                && isHiddenByNewNumbers(known.sequence.number())) {
             cameAgain(known);
             close(known.packetId);
             return publish(packet, known.picks, nowMillis, effects);
@@ -265,16 +311,24 @@ public final class Inbound {
         }
         Exchange exchange = known != null ? known : retry(packet, nowMillis, effects);
         if (exchange == null) {
-            dropRestored(effects);
-            PublishSequence sequence = new PublishSequence(session, ++lastNumber, packet.dup());
-            InboundRow row = new InboundRow(sequence.number(), picks);
-            exchange = new Exchange(packet.packetId(), sequence, row.picks());
+            PublishSequence sequence =
+                    PublishSequence.ofSession(session, nextNumber(effects), packet.dup());
+            InboundRow row =
+                    new InboundRow(
+                            sequence.number(),
+                            picks,
+                            false,
+                            RefusedPublishes.fingerprint(packet.message()));
+            exchange = new Exchange(packet.packetId(), sequence, row.picks(), row.fingerprint());
             open(exchange);
             effects.append(new InboundReceived(session, packet.packetId(), row));
         }
         pastRestored |= exchange.sequence.number() > lastRestored;
-        exchange.origin = Origin.CLIENT;
-        exchange.message = packet.message();
+        exchange.origin = Origin.THIS_CONNECTION;
+        exchange.fingerprint =
+                exchange.fingerprint != 0
+                        ? exchange.fingerprint
+                        : RefusedPublishes.fingerprint(packet.message());
         exchange.attempt = attempt;
         exchange.receivedMillis = nowMillis;
         if (exchange.state == State.RESTORED || exchange.retry) {
@@ -307,7 +361,8 @@ public final class Inbound {
             return false;
         }
         Exchange exchange =
-                new Exchange(packet.packetId(), new PublishSequence(session, 0, false), List.of());
+                new Exchange(
+                        packet.packetId(), new PublishSequence(session, 0, false), List.of(), 0);
         exchange.outcome = obstacle == null && last != null ? last.outcome : obstacle;
         exchange.state = State.ROUTING;
         unnumbered = exchange;
@@ -348,6 +403,11 @@ public final class Inbound {
         unanswered.removeIf(exchange -> exchange.sequence.number() == 0);
         unanswered.forEach(exchange -> exchange.state = State.ORPHANED);
         unnumbered = null;
+        for (Exchange each : exchanges.values()) {
+            if (each.origin == Origin.THIS_CONNECTION) {
+                each.origin = Origin.EARLIER_CONNECTION;
+            }
+        }
     }
 
     void reattached() {
@@ -375,8 +435,9 @@ public final class Inbound {
         Exchange exchange =
                 new Exchange(
                         packet.packetId(),
-                        new PublishSequence(session, row.number(), true),
-                        row.picks());
+                        PublishSequence.ofSession(session, row.number(), true),
+                        row.picks(),
+                        row.fingerprint());
         exchange.retry = true;
         exchange.outcome = row.lacking() ? null : Dropped.AGAIN;
         open(exchange);
@@ -391,10 +452,10 @@ public final class Inbound {
     }
 
     /**
-     * Forgets the restored exchanges that the client has not resent, so that they get new numbers
-     * if it does. Shards accept only rising numbers, and would take an older one for a duplicate
-     * once a higher one has arrived. That happens if a message could not be stored, and neither the
-     * client nor the next leader learned of it.
+     * Below feature level 7, forgets the restored exchanges that the client has not resent, so that
+     * they get new numbers if it does. Shards accept only rising numbers, and would take an older
+     * one for a duplicate once a higher one has arrived. That happens if a message could not be
+     * stored, and neither the client nor the next leader learned of it.
      *
      * <p>Exchanges before a resent message are kept: the client resends in order, so they were
      * acknowledged, even if it has not read that yet. On a reattached connection any of them may
@@ -437,7 +498,6 @@ public final class Inbound {
             if (!answer.isSuccess() && first.equals(exchanges.get(first.packetId))) {
                 fail(first, answer, effects);
             }
-            first.message = null;
             if (orphaned) {
                 continue;
             }
@@ -468,7 +528,7 @@ public final class Inbound {
         RefusalRow row =
                 new RefusalRow(
                         exchange.sequence.number(),
-                        RefusedPublishes.fingerprint(Objects.requireNonNull(exchange.message)),
+                        exchange.fingerprint,
                         exchange.receivedMillis,
                         error.needsRetry(),
                         exchange.picks);

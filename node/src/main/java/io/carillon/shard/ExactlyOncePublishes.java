@@ -1,5 +1,6 @@
 package io.carillon.shard;
 
+import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -134,6 +135,9 @@ final class ExactlyOncePublishes {
         if (isNew && session.inbound().reject(packet, obstacle, shard.now(), effects)) {
             shard.metrics().refused.increment();
             return;
+        }
+        if (shard.settings().features().allows(Capability.PUBLISH_SERIES)) {
+            session.inbound().allowSeries();
         }
         SharedSelection chosen = isNew ? router.choose(topic) : SharedSelection.NONE;
         Inbound.Exchange exchange = session.publish(packet, chosen.picks(), shard.now(), effects);

@@ -38,7 +38,7 @@ final class StoredRowsTest {
                     "Unordered.scanSeq");
 
     /** No release writes these yet. The archives of the next release must have them. */
-    private static final Set<String> UNRELEASED = Set.of();
+    private static final Set<String> UNRELEASED = Set.of("InboundRow.fingerprint");
 
     private static final int SHARDS = 16;
 

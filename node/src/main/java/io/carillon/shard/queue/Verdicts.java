@@ -120,7 +120,8 @@ public final class Verdicts {
             return false;
         }
         if (sequence != null && sequence.session() >= 0) {
-            return isOfReplacedSession(publication, sequence.session(), destination);
+            return isOfReplacedSession(
+                    publication, PublishSequence.sessionOf(sequence.session()), destination);
         }
         PublishSource connection = connection(publication, destination);
         return (connection != null && taken(connection).newest() > publication.attachment())
@@ -210,7 +211,7 @@ public final class Verdicts {
             long session =
                     sequence == null || destination.kind() != Kind.RETAINED
                             ? 0
-                            : Math.max(0, sequence.session());
+                            : PublishSequence.sessionOf(Math.max(0, sequence.session()));
             TakenNumbers newest = taken(connection);
             if (newest.newest() < publication.attachment()
                     || (newest.newest() == publication.attachment()

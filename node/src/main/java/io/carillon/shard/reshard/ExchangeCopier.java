@@ -2,6 +2,7 @@ package io.carillon.shard.reshard;
 
 import io.carillon.record.DeduplicationRow;
 import io.carillon.record.InboundRow;
+import io.carillon.record.PublishSequence;
 import io.carillon.record.RefusalRow;
 import io.carillon.record.Rows;
 import io.carillon.record.SelectedMember;
@@ -68,7 +69,10 @@ final class ExchangeCopier {
             InboundRow old = Rows.decodeInbound(value);
             InboundRow row =
                     new InboundRow(
-                            old.number(), old.picks().stream().map(this::relocate).toList(), true);
+                            old.number(),
+                            old.picks().stream().map(this::relocate).toList(),
+                            true,
+                            old.fingerprint());
             target.batch().put(Spaces.INBOUND, newKey, Rows.encode(row));
         }
     }
@@ -85,8 +89,9 @@ final class ExchangeCopier {
 
     void copyOrigin(int oldShard, byte[] key, byte[] value) {
         DeduplicationRow row = Rows.decodeOrigin(value);
-        long old = Keys.originOf(key);
-        boolean isSession = old > 0;
+        long source = Keys.originOf(key);
+        boolean isSession = source > 0;
+        long old = isSession ? PublishSequence.sessionOf(source) : source;
         long origin =
                 isSession && scratch.get(PUBLISHERS, Keys.of(old)) == null
                         ? 0
@@ -98,7 +103,7 @@ final class ExchangeCopier {
             // This shard's snapshot may be newer than the publisher's.
             raiseLastNumber(origin, row.taken().newest());
         }
-        putOrigin(oldShard, origin, Keys.originViaOf(key), row);
+        putOrigin(oldShard, origin + source - old, Keys.originViaOf(key), row); // the same series
     }
 
     /** Writes a deduplication row to each successor of an old shard. */

@@ -39,6 +39,7 @@ public final class Client {
     public final List<Connection> connections = new ArrayList<>();
     public final List<Session> sessions = new ArrayList<>();
 
+    public Runnable beforeRetransmitting = () -> {};
     public Runnable onConnected = () -> {};
     public Runnable onSubscribed = () -> {};
 
@@ -333,7 +334,9 @@ public final class Client {
         }
         session().connections.add(over);
         session().subscriptions.connected(over, options.resubscribes);
-        session().outbox.retransmit(over);
+        Runnable retransmission = session().outbox.retransmission(over);
+        beforeRetransmitting.run();
+        retransmission.run();
         onConnected.run();
     }
 

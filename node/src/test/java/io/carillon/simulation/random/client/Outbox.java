@@ -49,15 +49,18 @@ final class Outbox {
         transmit(packetId, message, connection);
     }
 
-    void retransmit(Connection connection) {
-        inFlight.forEach(
-                (packetId, message) -> {
-                    if (message.isAcknowledged()) {
-                        release(packetId, connection);
-                    } else {
-                        transmit(packetId, message, connection);
-                    }
-                });
+    /** Returns a task that retransmits what is in flight now. */
+    Runnable retransmission(Connection connection) {
+        Map<Integer, Published> open = new LinkedHashMap<>(inFlight);
+        return () ->
+                open.forEach(
+                        (packetId, message) -> {
+                            if (message.isAcknowledged()) {
+                                release(packetId, connection);
+                            } else {
+                                transmit(packetId, message, connection);
+                            }
+                        });
     }
 
     private void transmit(int packetId, Published message, Connection connection) {

@@ -1,5 +1,6 @@
 package io.carillon.simulation.random.workload;
 
+import io.carillon.metadata.FeatureLevel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Clients;
@@ -7,7 +8,9 @@ import io.carillon.simulation.random.history.Published;
 import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.random.plan.Feature;
 import io.carillon.simulation.world.World;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 
 /** Single messages and bursts, at every QoS, some of them large, expiring or delayed. */
@@ -47,6 +50,10 @@ public final class Publishers implements Workload {
                             List.of(1, 2),
                             List.of(0, 1, 2),
                             List.of(0, 1, 2));
+            if (run.plan.featureLevel() >= FeatureLevel.V7
+                    && run.plan.chance(publisher + " publishes first", 50)) {
+                publisher.beforeRetransmitting = announcement(publisher);
+            }
             Runnable one = () -> publish(publisher, QoS.of(run.any(levels)));
             Runnable burst =
                     () -> {
@@ -60,6 +67,19 @@ public final class Publishers implements Workload {
                     run.plan.pick(publisher + " interval", 300, 1_000, 2_000),
                     () -> (run.world.chance(10) ? burst : one).run());
         }
+    }
+
+    /** Publishes on each connect, as applications do in Paho's {@code on_connect}. */
+    private Runnable announcement(Client publisher) {
+        Deque<Published> sent = new ArrayDeque<>();
+        return () -> {
+            // The client itself would reorder this topic if it had one to retransmit.
+            if (run.active
+                    && publisher.canPublish()
+                    && (sent.isEmpty() || sent.getLast().isAcknowledged())) {
+                sent.add(publisher.publish(run.newMessage("data/hello", QoS.EXACTLY_ONCE, 8)));
+            }
+        };
     }
 
     private void publish(Client publisher, QoS qos) {
