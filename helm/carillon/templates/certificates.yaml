@@ -33,6 +33,8 @@ spec:
   commonName: {{ $name }}
   {{- else }}
   issuerRef: {{- toYaml .Values.nodeTls.certManager.issuerRef | nindent 4 }}
+  # Every 15 of its 90 days. ca.crt changes only then, and a CA that cert-manager has renewed expires 30 days later.
+  renewBefore: 1800h0m0s
   {{- end }}
   privateKey: {algorithm: ECDSA, encoding: PKCS8, rotationPolicy: Always}
   # Nodes dial each other: each is server and client.

@@ -20,7 +20,7 @@ spec:
   commonName: nodes of {{ include "carillon.fullname" . }}
   secretName: {{ $ca }}
   issuerRef: {name: {{ $ca }}-bootstrap, kind: Issuer, group: cert-manager.io}
-  # 100 years with one key. Kubelets deliver a Secret at different times, so a new key would isolate each node in turn.
+  # 100 years with one key, so that nodes never have to change their CA.
   duration: 876000h0m0s
   privateKey: {algorithm: ECDSA, encoding: PKCS8, rotationPolicy: Never}
 ---

@@ -46,6 +46,17 @@ final class CertManagerValuesIT {
         assertTrue(issuerOf(chart, ca).has("selfSigned"));
     }
 
+    /** By default, cert-manager renews a CA 30 days before it expires. */
+    @Test
+    void theNodeCertificateFollowsAnotherCaBeforeThatExpires() throws IOException {
+        JsonObject certificate =
+                Chart.render(folder, "nodeTls: {certManager: {enabled: true, issuerRef: {name: own}}}")
+                        .spec("Certificate", "carillon-node-tls");
+
+        assertFalse(certificate.has("duration"));
+        assertEquals((90 - 15) * 24 + "h0m0s", certificate.get("renewBefore").getAsString());
+    }
+
     private static JsonObject issuerOf(Chart chart, JsonObject certificate) {
         JsonObject reference = certificate.getAsJsonObject("issuerRef");
         return chart.spec(reference.get("kind").getAsString(), reference.get("name").getAsString());

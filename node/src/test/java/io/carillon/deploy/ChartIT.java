@@ -190,7 +190,6 @@ final class ChartIT {
                     {service: {type: NodePort, nodePorts: {mqtts: 31883}}} | - service.nodePorts.mqtts: that listener is not enabled
                     {persistence: {enabled: false}} | a node's data is deleted with its pod
                     {persistence: {enabled: false, storageClassName: fast}} | - persistence.storageClassName: persistence.enabled is false
-                    {nodeTls: {certManager: {enabled: true, issuerRef: {name: ca}}}} | set privateKey.rotationPolicy: Never
                     {updateStrategy: {type: OnDelete}} | until you delete its pod
                     """)
     void tellsWhatHasNoEffect(String values, String note) throws IOException {

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -203,7 +204,11 @@ public final class GrpcLinks implements AutoCloseable {
      * @throws LinkException if a file is invalid; the previous certificates stay in use
      */
     public LinkTls.Loaded reloadCertificates() throws LinkException {
-        return credentials.reload();
+        return reloadCertificates(LinkCredentials.REPLACED_CA_GRACE);
+    }
+
+    LinkTls.Loaded reloadCertificates(Duration grace) throws LinkException {
+        return credentials.reload(grace);
     }
 
     /** Closes all links, connections and threads, with a timeout for each step. */

@@ -19,7 +19,15 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore.PrivateKeyEntry;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import io.carillon.pem.ChainTrust;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
@@ -28,11 +36,20 @@ import org.jspecify.annotations.Nullable;
 
 /** The TLS credentials of incoming and outgoing links, read from files; or none, for plaintext. */
 final class LinkCredentials {
+    /** Kubelets deliver a changed Secret within two minutes of each other. */
+    static final Duration REPLACED_CA_GRACE = Duration.ofMinutes(10);
+
+    private static final Logger LOG = LoggerFactory.getLogger(LinkCredentials.class);
+
     private final Optional<LinkTls> tls;
     private final AdvancedTlsX509KeyManager keys = new AdvancedTlsX509KeyManager();
     private final AdvancedTlsX509TrustManager trust;
     private volatile @Nullable PeerTls peerTls;
     private volatile @Nullable SslContext optionalServer;
+    private LinkTls.Loaded loaded = new LinkTls.Loaded(List.of(), List.of());
+
+    /** CAs that have left the file, but whose certificates the other nodes may still present. */
+    private final List<X509Certificate> replaced = new ArrayList<>();
 
     /**
      * Reads the files.
@@ -42,7 +59,7 @@ final class LinkCredentials {
     LinkCredentials(Optional<LinkTls> tls) throws LinkException {
         this.tls = tls;
         this.trust = newTrust();
-        reload();
+        reload(REPLACED_CA_GRACE);
     }
 
     Optional<PeerTls> peerTls() {
@@ -80,9 +97,17 @@ final class LinkCredentials {
                 : TlsChannelCredentials.newBuilder().keyManager(keys).trustManager(trust).build();
     }
 
-    /** Replaces certificate, key and CAs together, or none of them. */
-    synchronized LinkTls.Loaded reload() throws LinkException {
-        return tls.isEmpty() ? new LinkTls.Loaded(List.of(), List.of()) : read(tls.get());
+    /**
+     * Replaces certificate, key and CAs together, or none of them.
+     *
+     * @param grace how long this node's previous CA stays trusted, if the files change to another
+     *     without an overlap
+     */
+    synchronized LinkTls.Loaded reload(Duration grace) throws LinkException {
+        if (tls.isPresent()) {
+            read(tls.get(), grace);
+        }
+        return loaded;
     }
 
     /**
@@ -117,7 +142,7 @@ final class LinkCredentials {
         }
     }
 
-    private LinkTls.Loaded read(LinkTls files) throws LinkException {
+    private void read(LinkTls files, Duration grace) throws LinkException {
         try {
             X509Certificate[] authorities = files.reader().authorities(files.authority());
             PrivateKeyEntry own = files.reader().identity(files.certificate(), files.privateKey());
@@ -125,8 +150,11 @@ final class LinkCredentials {
                     Arrays.stream(own.getCertificateChain())
                             .map(X509Certificate.class::cast)
                             .toArray(X509Certificate[]::new);
-            trust.updateTrustCredentials(authorities);
             keys.updateIdentityCredentials(chain, own.getPrivateKey());
+            LinkTls.Loaded next = new LinkTls.Loaded(List.of(chain), List.of(authorities));
+            keepReplacedCa(next, grace);
+            loaded = next;
+            applyTrust();
             if (isOptional()) {
                 optionalServer =
                         GrpcSslContexts.configure(SslContextBuilder.forServer(keys))
@@ -134,17 +162,61 @@ final class LinkCredentials {
                                 .clientAuth(ClientAuth.REQUIRE)
                                 .build();
             }
-            PeerTls shared = peerTls;
-            if (shared == null) {
-                peerTls =
-                        new PeerTls(
-                                keys, List.of(authorities), isOptional(), files.allowsExpiredCa());
-            } else {
-                shared.trust(List.of(authorities));
-            }
-            return new LinkTls.Loaded(List.of(chain), List.of(authorities));
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw new LinkException("links between nodes cannot use TLS: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * A CA that is renewed with a new key arrives together with its certificate, and not on all
+     * nodes at once. Dropping the previous one now would close every link of this node.
+     */
+    private void keepReplacedCa(LinkTls.Loaded next, Duration grace) {
+        List<X509Certificate> previous = anchors(loaded.chain(), loaded.authorities());
+        if (previous.isEmpty()
+                || !anchors(loaded.chain(), next.authorities()).isEmpty()
+                || !anchors(next.chain(), loaded.authorities()).isEmpty()) {
+            return;
+        }
+        LOG.info(
+                "cluster.tls has changed to another CA; the previous one stays trusted for {} s, until the other"
+                        + " nodes have changed too. Restart this node to distrust it now",
+                grace.toSeconds());
+        replaced.addAll(previous);
+        CompletableFuture.delayedExecutor(grace.toMillis(), TimeUnit.MILLISECONDS)
+                .execute(() -> distrust(previous));
+    }
+
+    /** The CAs among these that vouch for the chain. */
+    private List<X509Certificate> anchors(
+            List<X509Certificate> chain, List<X509Certificate> authorities) {
+        try {
+            return new ChainTrust(authorities, tls.orElseThrow().allowsExpiredCa())
+                    .verify(chain)
+                    .anchors();
+        } catch (CertificateException _) {
+            return List.of();
+        }
+    }
+
+    private synchronized void distrust(List<X509Certificate> authorities) {
+        authorities.forEach(replaced::remove);
+        try {
+            applyTrust();
+        } catch (IOException | GeneralSecurityException e) {
+            LOG.error("the previous CA of cluster.tls is still trusted; restart this node", e);
+        }
+    }
+
+    private void applyTrust() throws IOException, GeneralSecurityException {
+        List<X509Certificate> all =
+                Stream.concat(loaded.authorities().stream(), replaced.stream()).toList();
+        trust.updateTrustCredentials(all.toArray(X509Certificate[]::new));
+        PeerTls shared = peerTls;
+        if (shared == null) {
+            peerTls = new PeerTls(keys, all, isOptional(), tls.orElseThrow().allowsExpiredCa());
+        } else {
+            shared.trust(all);
         }
     }
 }

@@ -12,6 +12,9 @@ import io.netty.pkitesting.X509Bundle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -169,6 +172,51 @@ class LinkTlsTest {
             b.expect("up a 1");
             assertTrue(c.events.isEmpty(), c.events::toString);
         }
+    }
+
+    @Test
+    void aCaThatIsReplacedWithItsCertificateStaysTrustedWhileTheOthersFollow() throws Exception {
+        try (GrpcNode a = node("a", files("a", authority));
+                GrpcNode b = node("b", files("b", authority))) {
+            link(a, b, 0);
+
+            renewCaOf("a");
+            a.grpc.reloadCertificates();
+            a.grpc.reloadCertificates();
+
+            a.grpc.tls().orElseThrow().verify(certificateOf("b"));
+            a.grpc.tls().orElseThrow().verify(certificateOf("a"));
+            assertTrue(a.events.isEmpty() && b.events.isEmpty());
+        }
+    }
+
+    @Test
+    void aReplacedCaIsDistrustedAfterTheGracePeriod() throws Exception {
+        try (GrpcNode a = node("a", files("a", authority));
+                GrpcNode b = node("b", files("b", authority))) {
+            link(a, b, 0);
+
+            X509Bundle renewed = renewCaOf("a");
+            a.grpc.reloadCertificates(Duration.ofMillis(1));
+
+            a.expect("down b");
+            b.expect("down a");
+            files("b", renewed);
+            b.grpc.reloadCertificates();
+            a.expect("up b 1");
+            b.expect("up a 1");
+        }
+    }
+
+    private X509Bundle renewCaOf(String name) throws Exception {
+        X509Bundle renewed = authority();
+        Files.writeString(folder.resolve("ca.pem"), renewed.getCertificatePEM());
+        files(name, renewed);
+        return renewed;
+    }
+
+    private List<X509Certificate> certificateOf(String name) throws Exception {
+        return List.of(new PlainFiles().authorities(folder.resolve(name + ".pem")));
     }
 
     @ParameterizedTest
