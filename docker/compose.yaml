@@ -26,6 +26,8 @@ x-environment: &environment
   CARILLON_AUTH_ALLOWANONYMOUS: "true"
   CARILLON_CLUSTER_ENABLED: "true"
   CARILLON_CLUSTER_SEEDS: n1:5701, n2:5701, n3:5701
+  # The cluster ports are not published, so only this machine reaches them. Across hosts, set cluster.tls instead.
+  CARILLON_CLUSTER_TLS_ALLOWPLAINTEXT: "true"
   CARILLON_CLUSTER_FOUNDERS: n1, n2, n3
 
 services:

@@ -79,14 +79,15 @@ access:
   # Secret whose key acl.yaml contains the ACL.
   aclSecretName: ""
 
-# Mutual TLS (mTLS) between nodes.
+# Mutual TLS (mTLS) between nodes. Argo CD and helm template generate no certificate, so they need secretName or
+# certManager. To run without one, set config.cluster.tls.allowPlaintext.
 nodeTls:
   # When to generate a certificate if none is provided: new (on first install), always or never. Turning TLS on or off
   # takes two rollouts, so read docs/kubernetes.md#encryption-between-nodes before changing this.
   generate: new
   # Secret with tls.crt, tls.key and ca.crt. Use a CA that signs only node certificates.
   secretName: ""
-  # Alternatively, have cert-manager issue the Secret from a dedicated CA that keeps its key: see
+  # Alternatively, have cert-manager issue the Secret from a dedicated CA: see
   # docs/kubernetes.md#cert-manager.
   certManager:
     enabled: false

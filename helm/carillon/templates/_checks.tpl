@@ -42,6 +42,7 @@
 {{- if .Release.IsUpgrade -}}
 {{- include "carillon.checks.upgrade" . -}}
 {{- end -}}
+{{- include "carillon.checks.nodeTls" . -}}
 {{- end }}
 
 {{- define "carillon.checks.ports" -}}

@@ -682,7 +682,7 @@ cluster:
     #authority: nodes-ca.pem # example
     # Keep trusting the certificates in the CA file outside their validity period
     #allowExpiredCa: false
-    # Also accept nodes without TLS; only for enabling or disabling TLS by rolling restarts
+    # Accept nodes without TLS, and so without authentication. Needed to run without cluster.tls beyond loopback, and to enable or disable TLS by rolling restarts
     #allowPlaintext: false
 
 # Limits per user or group, by name; the first match applies. Set the same on all nodes.

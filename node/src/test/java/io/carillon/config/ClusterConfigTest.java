@@ -21,9 +21,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The keys {@code cluster.*}: their values, errors and warnings. */
 final class ClusterConfigTest {
+    private static final String PLAINTEXT = "cluster.tls.allowPlaintext=true";
     private static final String ENABLED = "cluster.enabled=true";
     private static final String NAMED = "node.name=n1";
 
@@ -101,6 +103,7 @@ final class ClusterConfigTest {
                                   seeds: ['n1.example.org:15701', '10.0.0.2:5701']
                                   founders: [n1, n2, n3]
                                   zone: a
+                                  tls: {allowPlaintext: true}
                                   drainTimeout: 5s
                                   minorityGrace: 0
                                   fillBytesPerSecond: 1MiB
@@ -181,7 +184,7 @@ final class ClusterConfigTest {
                 "cluster.name=a b | is not a cluster name"
             })
     void eachSaysWhatWouldBeRight(String set, String message) {
-        List<String> problems = Configs.problems("", ENABLED, NAMED, set);
+        List<String> problems = Configs.problems("", ENABLED, NAMED, PLAINTEXT, set);
         assertEquals(1, problems.size(), problems.toString());
         assertTrue(problems.getFirst().contains(message), problems.toString());
     }
@@ -195,7 +198,7 @@ final class ClusterConfigTest {
                         "cluster.bind=0.0.0.0:5701",
                         "cluster.replicas=5",
                         "cluster.discovery=kubernetes");
-        assertEquals(5, problems.size(), problems.toString());
+        assertEquals(6, problems.size(), problems.toString());
         assertTrue(
                 problems.getFirst().startsWith("a cluster node needs node.name: "),
                 problems.toString());
@@ -220,6 +223,32 @@ final class ClusterConfigTest {
                         "cluster.size=1",
                         "cluster.discovery=dns",
                         "cluster.tls.certificate=/no/such/file"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "cluster.bind=10.0.0.1:5701",
+                "cluster.peerBind=n1:7701",
+                "cluster.publicAddress=10.0.0.1:5701",
+                "cluster.peerPublicAddress=[2001:db8::1]:7701"
+            })
+    void aPortThatOtherHostsReachNeedsTlsOrConsent(String address, @TempDir Path dir)
+            throws Exception {
+        List<String> problems = Configs.problems("", ENABLED, NAMED, address);
+
+        assertEquals(1, problems.size(), problems.toString());
+        assertTrue(problems.getFirst().contains("set cluster.tls.allowPlaintext to true"));
+        assertEquals(Optional.empty(), clustered(address, PLAINTEXT).clusterTls());
+        Path file = Files.createFile(dir.resolve("a.pem"));
+        assertTrue(
+                clustered(
+                                address,
+                                "cluster.tls.certificate=" + file,
+                                "cluster.tls.privateKey=" + file,
+                                "cluster.tls.authority=" + file)
+                        .clusterTls()
+                        .isPresent());
     }
 
     @Test
@@ -258,17 +287,17 @@ final class ClusterConfigTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "cluster.seeds=127.0.0.1:5702 | ''",
-                "cluster.size=3 | cluster.seeds is empty: ",
-                "cluster.size=1 cluster.replicas=1 | ''",
+                "cluster.seeds=127.0.0.1:5702 | 0 | ''",
+                "cluster.size=3 | 1 | cluster.seeds is empty: ",
+                "cluster.size=1 cluster.replicas=1 | 0 | ''",
                 "cluster.seeds=10.0.0.2:5701 cluster.bind=10.0.0.1:5701"
-                        + " | cluster.peerBind 127.0.0.1:7701 can be reached from this host only",
+                        + " | 2 | cluster.peerBind 127.0.0.1:7701 can be reached from this host only",
                 "cluster.seeds=10.0.0.2:5701 cluster.peerBind=10.0.0.1:7701"
-                        + " cluster.publicAddress=10.0.0.1:1 | cluster.tls is not set: "
+                        + " cluster.publicAddress=10.0.0.1:1 | 1 | cluster.tls is not set: "
             })
-    void warnings(String sets, String words) throws ConfigException {
-        List<String> warnings = clustered(sets.split(" ")).warnings();
-        assertEquals(words.isEmpty() ? 0 : 1, warnings.size(), warnings.toString());
+    void warnings(String sets, int count, String words) throws ConfigException {
+        List<String> warnings = clustered((sets + " " + PLAINTEXT).split(" ")).warnings();
+        assertEquals(count, warnings.size(), warnings.toString());
         assertTrue(words.isEmpty() || warnings.getFirst().contains(words), warnings.toString());
     }
 

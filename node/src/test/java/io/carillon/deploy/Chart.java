@@ -27,6 +27,10 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
 record Chart(List<JsonObject> objects) {
     static final Path FOLDER = Path.of("../helm/carillon").toAbsolutePath().normalize();
     static final String NAMESPACE = "iot";
+
+    /** Lets tests that are not about node certificates do without one. */
+    static final Path PLAINTEXT = Path.of("src/test/resources/helm/plaintext.yaml");
+
     private static final String KUBERNETES = "1.35.0";
 
     static {
@@ -67,6 +71,11 @@ record Chart(List<JsonObject> objects) {
     }
 
     static Chart renderFrom(Path folder, Path... values) {
+        return renderExactly(folder, Stream.concat(Stream.of(PLAINTEXT), Stream.of(values)).toArray(Path[]::new));
+    }
+
+    /** Renders the chart without {@link #PLAINTEXT}. */
+    static Chart renderExactly(Path folder, Path... values) {
         TemplateCommand command =
                 new Helm(folder)
                         .template()
@@ -95,7 +104,8 @@ record Chart(List<JsonObject> objects) {
                         .dryRun()
                         .withName("carillon")
                         .withNamespace(NAMESPACE)
-                        .withKubeVersion(KUBERNETES);
+                        .withKubeVersion(KUBERNETES)
+                        .withValuesFile(PLAINTEXT);
         Stream.of(values).forEach(command::withValuesFile);
         String output = command.call().getOutput();
         return output.substring(output.indexOf("NOTES:"));

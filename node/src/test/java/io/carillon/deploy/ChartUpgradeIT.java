@@ -332,6 +332,7 @@ final class ChartUpgradeIT {
                         .withKubeConfigContents(kubernetes.kubeConfig())
                         .disableOpenApiValidation()
                         .withDryRunOption(DryRun.SERVER)
+                        .withValuesFile(Chart.PLAINTEXT)
                         .withValuesFile(
                                 Files.writeString(
                                         folder.resolve("new.yaml"), "nodeTls: {generate: never}"))
@@ -365,7 +366,7 @@ final class ChartUpgradeIT {
 
     private Chart upgrade(String values) throws IOException {
         Path file = Files.writeString(folder.resolve("upgrade.yaml"), values);
-        String output = kubernetes.upgrade(copy).withValuesFile(file).call().getOutput();
+        String output = kubernetes.upgrade(copy).withValuesFile(Chart.PLAINTEXT).withValuesFile(file).call().getOutput();
         return Chart.parse(output.split("NOTES:", 2)[1]);
     }
 

@@ -2,11 +2,13 @@ package io.carillon.deploy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.marcnuri.helm.DryRun;
 import com.marcnuri.helm.Helm;
+import io.carillon.config.cluster.PeerTlsConfig;
 import io.carillon.testing.WithOwnNodes;
 import io.grpc.util.CertificateUtils;
 import java.io.ByteArrayInputStream;
@@ -25,6 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** New installations encrypt the traffic between nodes, and existing ones keep working. */
 @WithOwnNodes
@@ -77,12 +81,46 @@ final class NodeCertificatesIT {
 
     /** The release's nodes restart one by one, and must stay compatible meanwhile. */
     @Test
-    void aReleaseThatRunsWithoutGoesOnWithout() throws IOException {
+    void aReleaseThatRunsWithoutGoesOnWithoutOnceThatIsAllowed() throws IOException {
         kubernetes.hasRelease();
 
-        String notes = upgrade();
+        String error = assertThrows(IllegalStateException.class, this::upgrade).getMessage();
+        String notes =
+                kubernetes.upgrade(Chart.FOLDER).withValuesFile(Chart.PLAINTEXT).call().getOutput();
 
+        assertTrue(error.contains("set config.cluster.tls.allowPlaintext=true"), error);
         assertTrue(notes.contains(WITHOUT), notes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{}",
+                "nodeTls: {generate: never}",
+                "nodeTls: {certManager: {createCa: true}}",
+                "config: {cluster: {tls: {allowPlaintext: false}}}"
+            })
+    void anOfflineRenderingWithoutACertificateIsRejected(String values) {
+        String error =
+                assertThrows(IllegalStateException.class, () -> renderExactly(values)).getMessage();
+
+        assertTrue(error.contains("set nodeTls.secretName"), error);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "nodeTls: {secretName: nodes}",
+                "nodeTls: {certManager: {enabled: true, createCa: true}}"
+            })
+    void anOfflineRenderingWithACertificateRequiresTls(String values) throws Exception {
+        PeerTlsConfig tls = NodePod.of(renderExactly(values)).config(folder).clusterTls().orElseThrow();
+
+        assertFalse(tls.allowPlaintext());
+    }
+
+    private Chart renderExactly(String values) throws IOException {
+        return Chart.renderExactly(Chart.FOLDER, Files.writeString(folder.resolve("v.yaml"), values));
     }
 
     @Test

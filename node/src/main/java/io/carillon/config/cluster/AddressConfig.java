@@ -7,6 +7,7 @@ import io.carillon.config.schema.Problems;
 import io.carillon.config.schema.Types;
 import io.carillon.config.schema.Values;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The addresses at which the nodes of a cluster reach this one.
@@ -69,6 +70,11 @@ public record AddressConfig(
     /** The address for messages from other nodes. Its port is 0 if any free port is bound. */
     public BindAddress peer() {
         return peerPublicAddress.orElse(peerBind);
+    }
+
+    /** True if both ports are bound and advertised on loopback addresses only. */
+    boolean isLoopback() {
+        return Stream.of(bind, member(), peerBind, peer()).allMatch(BindAddress::isLoopback);
     }
 
     static void check(Values values, Problems problems) {

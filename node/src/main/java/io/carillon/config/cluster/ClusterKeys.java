@@ -202,12 +202,11 @@ public final class ClusterKeys {
                     "cluster.tls.allowPlaintext is true: the cluster ports accept unauthenticated nodes. Remove it"
                             + " once all nodes have cluster.tls");
         }
-        if (tls.isEmpty() && !addresses.peerBind().isLoopback()) {
+        if (tls.isEmpty() && !addresses.isLoopback()) {
             warnings.add(
-                    "cluster.tls is not set: anyone who can reach cluster.peerBind "
-                            + addresses.peerBind()
-                            + " can impersonate a node, read all messages and call the admin API. Configure mutual TLS"
-                            + " (mTLS), or firewall that port");
+                    "cluster.tls is not set: anyone who can reach cluster.bind or cluster.peerBind can impersonate"
+                            + " a node, read all messages and call the admin API. Configure mutual TLS (mTLS), or"
+                            + " firewall these ports");
         }
         return warnings;
     }

@@ -57,7 +57,7 @@ public record PeerTlsConfig(
                     PREFIX + "allowPlaintext",
                     Types.BOOLEAN,
                     "false",
-                    "Also accept nodes without TLS; only for enabling or disabling TLS by rolling restarts");
+                    "Accept nodes without TLS, and so without authentication. Needed to run without cluster.tls beyond loopback, and to enable or disable TLS by rolling restarts");
 
     /** These must be set together. */
     static final List<Key<Path>> FILES = List.of(CERTIFICATE, PRIVATE_KEY, AUTHORITY);
@@ -84,6 +84,13 @@ public record PeerTlsConfig(
             if (values.file(key, problems).isEmpty() && any) {
                 problems.add("cluster.tls needs " + key.path() + ": " + key.comment());
             }
+        }
+        if (!any && !values.get(ALLOW_PLAINTEXT) && !AddressConfig.from(values).isLoopback()) {
+            problems.add(
+                    "other hosts can reach the cluster ports, where anyone could join as a node and read all data:"
+                            + " set cluster.tls.certificate, cluster.tls.privateKey and cluster.tls.authority. If the"
+                            + " cluster already runs without TLS, or only its nodes can reach these ports, set"
+                            + " cluster.tls.allowPlaintext to true. See docs/cluster.md#encryption-between-nodes");
         }
     }
 }

@@ -98,6 +98,7 @@ final class ClusterSetupTest {
     void publicAddressesAreAnnouncedToOthers() throws Exception {
         MemberSettings member =
                 setup(
+                                "cluster.tls.allowPlaintext=true",
                                 "cluster.bind=0.0.0.0:5701",
                                 "cluster.publicAddress=n1.example.org:15701",
                                 "cluster.peerBind=[::]:0",

@@ -124,6 +124,7 @@ public final class SimCluster {
             String host = SimNetwork.host(node.number());
             all.put("cluster.bind", host + ":5701");
             all.put("cluster.peerBind", host + ":7701");
+            all.put("cluster.tls.allowPlaintext", "true");
             all.put("cluster.seeds", SimNetwork.host(0) + ":5701");
         }
         all.putAll(settings);

@@ -140,6 +140,9 @@ public final class ClusterNode implements AutoCloseable {
         }
         all.addAll(settings);
         all.addAll(overrides);
+        if (!host.isLoopback() && all.stream().noneMatch(each -> each.startsWith("cluster.tls."))) {
+            all.add("cluster.tls.allowPlaintext=true");
+        }
         all.replaceAll(each -> each.replace(HOST, host.address()).replace(MEMBER, host.member()));
         return all;
     }

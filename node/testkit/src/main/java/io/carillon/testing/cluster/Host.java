@@ -15,6 +15,10 @@ public record Host(String address, String member, List<String> prefix) {
      * loopback.
      */
     String loopback() {
-        return address.startsWith("127.") ? address : "127.0.0.1";
+        return isLoopback() ? address : "127.0.0.1";
+    }
+
+    boolean isLoopback() {
+        return address.startsWith("127.");
     }
 }
