@@ -5,10 +5,11 @@ import io.carillon.release.Version;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** What the process does after reading its arguments and configuration. */
 public sealed interface Startup {
-    record Run(EffectiveConfig effective) implements Startup {
+    record Run(EffectiveConfig effective, Optional<Path> file) implements Startup {
         public CarillonConfig config() {
             return effective.config();
         }
@@ -74,7 +75,7 @@ public sealed interface Startup {
                                 line.renewSessions());
                 case VERIFY_BACKUP ->
                         new VerifyBackup(read(line, reader).config(), line.backup().orElseThrow());
-                case RUN -> new Run(read(line, reader));
+                case RUN -> new Run(read(line, reader), line.file());
             };
         } catch (ConfigException e) {
             if (runs && e.format() == LogConfig.Format.JSON) {

@@ -13,6 +13,7 @@ import io.carillon.node.deployment.StartException;
 import io.carillon.node.init.CaCommand;
 import io.carillon.node.init.InitCommand;
 import io.carillon.node.process.AotCache;
+import io.carillon.node.process.DataLocation;
 import io.carillon.node.process.FileCheck;
 import io.carillon.node.process.ReadyLine;
 import io.carillon.node.process.ReloadSignal;
@@ -93,7 +94,7 @@ public final class Main {
                 var _ = Logging.start(new LogConfig(LogConfig.Format.TEXT, LogConfig.Level.ERROR));
                 exitAfterOutput(FileCheck.run(config, System.out, System.err));
             }
-            case Startup.Run(EffectiveConfig effective) -> run(effective, hangup);
+            case Startup.Run(EffectiveConfig effective, Optional<Path> file) -> run(effective, file, hangup);
             case Startup.Refused(String cause) -> {
                 Logging.start(new LogConfig(LogConfig.Format.JSON, LogConfig.Level.ERROR))
                         .process()
@@ -125,7 +126,7 @@ public final class Main {
         }
     }
 
-    private static void run(EffectiveConfig effective, ReloadSignal hangup) {
+    private static void run(EffectiveConfig effective, Optional<Path> configFile, ReloadSignal hangup) {
         CarillonConfig config = effective.config();
         // Netty reads it on first use. An explicit JVM option wins.
         if (System.getProperty(BUFFERS_MAX) == null) {
@@ -169,6 +170,9 @@ public final class Main {
                         "stop");
         Runtime.getRuntime().addShutdownHook(stop);
         try {
+            DataLocation location = DataLocation.ofProcess(config.dataDir(), configFile);
+            location.check();
+            location.remember();
             hangup.deliverTo(node::reload);
             Optional<String> expelled =
                     node.run(
