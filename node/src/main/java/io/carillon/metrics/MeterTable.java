@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ public final class MeterTable<T> implements MetricTable {
     private final Supplier<Map<String, T>> source;
     private final List<Column<T>> columns = new ArrayList<>();
     private final Map<String, List<Meter>> rows = new HashMap<>();
+    private boolean namesClients;
     private volatile Map<String, T> latest = Map.of();
 
     /**
@@ -41,6 +43,12 @@ public final class MeterTable<T> implements MetricTable {
     public MeterTable(String label, Supplier<Map<String, T>> source) {
         this.label = label;
         this.source = source;
+    }
+
+    /** Marks the label's values as client IDs, which not every reader may see. */
+    public MeterTable<T> namingClients() {
+        namesClients = true;
+        return this;
     }
 
     /** Adds a column. Call it before the table is exported. */
@@ -88,9 +96,13 @@ public final class MeterTable<T> implements MetricTable {
                 .toList();
     }
 
-    /** Reads all rows, and updates the registry to match. One thread at a time. */
-    void read(MeterRegistry registry) {
-        Map<String, T> now = source.get();
+    /**
+     * Reads all rows, and updates the registry to match. One thread at a time.
+     *
+     * @param clientNames gives the label value for a client ID
+     */
+    void read(MeterRegistry registry, UnaryOperator<String> clientNames) {
+        Map<String, T> now = namesClients ? renamed(source.get(), clientNames) : source.get();
         latest = now;
         rows.entrySet()
                 .removeIf(
@@ -102,6 +114,12 @@ public final class MeterTable<T> implements MetricTable {
                             return gone;
                         });
         now.keySet().forEach(row -> rows.computeIfAbsent(row, each -> show(each, registry)));
+    }
+
+    private Map<String, T> renamed(Map<String, T> read, UnaryOperator<String> names) {
+        Map<String, T> renamed = new HashMap<>();
+        read.forEach((row, data) -> renamed.put(names.apply(row), data));
+        return renamed;
     }
 
     private List<Meter> show(String row, MeterRegistry registry) {

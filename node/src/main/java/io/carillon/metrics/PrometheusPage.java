@@ -27,6 +27,7 @@ public final class PrometheusPage implements AutoCloseable {
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final JvmGcMetrics collections = new JvmGcMetrics();
     private final JvmHeapPressureMetrics pressure = new JvmHeapPressureMetrics();
+    private final Pseudonyms pseudonyms = new Pseudonyms();
     private final String nodeName;
     private final List<MeterTable<?>> tables = new ArrayList<>();
 
@@ -72,13 +73,19 @@ public final class PrometheusPage implements AutoCloseable {
     }
 
     public synchronized String text() {
-        tables.forEach(table -> table.read(registry));
+        tables.forEach(table -> table.read(registry, id -> id));
+        return registry.scrape(CONTENT_TYPE);
+    }
+
+    /** The page for unauthenticated readers, with a pseudonym for each client ID. */
+    public synchronized String textWithoutClientIds() {
+        tables.forEach(table -> table.read(registry, pseudonyms::of));
         return registry.scrape(CONTENT_TYPE);
     }
 
     /** Scrapes all metrics, as samples instead of text. */
     public synchronized List<Sample> samples() {
-        tables.forEach(table -> table.read(registry));
+        tables.forEach(table -> table.read(registry, id -> id));
         return Samples.of(registry.getPrometheusRegistry().scrape());
     }
 

@@ -1,5 +1,6 @@
 package io.carillon.metrics;
 
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -95,6 +96,34 @@ final class PrometheusPageTest {
                     "carillon_way_seconds_count{node=\"n\"} 3",
                     "carillon_lap_seconds_count{lap=\"1\",node=\"n\"} 1");
         }
+    }
+
+    @Test
+    void thePublicPageHasPseudonymsForClients() {
+        try (PrometheusPage page = pageOfClients();
+                PrometheusPage other = pageOfClients()) {
+            List<String> hidden = queueLines(page.textWithoutClientIds());
+
+            assertEquals(2, hidden.size());
+            hidden.forEach(line -> assertTrue(line.contains("{client=\"hidden-"), line));
+            assertHas(queueLines(page.text()), "carillon_queue{client=\"pump-7\",node=\"n\"} 1.0");
+            assertTrue(page.samples().stream().anyMatch(each -> each.labels().containsValue("pump-8")));
+            assertEquals(hidden, queueLines(page.textWithoutClientIds()));
+            assertNotEquals(hidden, queueLines(other.textWithoutClientIds()));
+        }
+    }
+
+    private static PrometheusPage pageOfClients() {
+        PrometheusPage page = new PrometheusPage(BrokerMetrics.builder().build(), "n", "v");
+        page.show(
+                new MeterTable<>("client", () -> Map.of("pump-7", 1L, "pump-8", 2L))
+                        .namingClients()
+                        .with(Metric.Kind.GAUGE, "queue", "How long", each -> each));
+        return page;
+    }
+
+    private static List<String> queueLines(String text) {
+        return text.lines().filter(line -> line.startsWith("carillon_queue{")).toList();
     }
 
     @Test

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 record WarningRule(Finding problem, Signal signal, Scope scope, String subjectKind) {
     private static final int SUBJECTS_MAX = 20;
-    private static final int SUBJECT_LENGTH_MAX = 200;
+    static final int SUBJECT_LENGTH_MAX = 200;
 
     /** Which nodes have the problem. */
     enum Scope {

@@ -19,5 +19,12 @@ public final class HttpKeys {
                     "127.0.0.1:9464",
                     "HOST:PORT of /metrics, /health/live and /health/ready, which are unauthenticated");
 
+    public static final Key<Boolean> EXPOSE_CLIENT_IDS =
+            KEYS.of(
+                    "http.exposeClientIds",
+                    Types.BOOLEAN,
+                    "false",
+                    "Show client IDs instead of pseudonyms in /metrics, even if http.bind is not a loopback address");
+
     private HttpKeys() {}
 }

@@ -29,7 +29,7 @@ public final class StoreMetrics {
 
     /** The queues above their guaranteed share that each shard would trim first. */
     public static MetricTable borrowers(Supplier<Map<String, DiskBudget.Borrower>> borrowers) {
-        return new MeterTable<>("client", borrowers)
+        return new MeterTable<>("client", borrowers).namingClients()
                 .with(
                         Metric.Kind.GAUGE,
                         "queue.borrowed.bytes",

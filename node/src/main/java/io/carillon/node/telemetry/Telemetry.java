@@ -95,6 +95,8 @@ public final class Telemetry implements AutoCloseable {
             throws StartException {
         PrometheusPage page = new PrometheusPage(metrics, config.get(NodeKeys.NAME), Version.TEXT);
         page.show(Metric.READY, () -> readiness.reasons().isEmpty() ? 1 : 0);
+        boolean showsClientIds =
+                config.get(HttpKeys.BIND).isLoopback() || config.get(HttpKeys.EXPOSE_CLIENT_IDS);
         try {
             return new Exporter(
                     page,
@@ -102,7 +104,7 @@ public final class Telemetry implements AutoCloseable {
                             ? Optional.of(
                                     HttpEndpoint.open(
                                             config.get(HttpKeys.BIND),
-                                            page::text,
+                                            showsClientIds ? page::text : page::textWithoutClientIds,
                                             standing,
                                             readiness))
                             : Optional.empty());
