@@ -1072,6 +1072,8 @@ http:
   #enabled: true
   # HOST:PORT of /metrics, /health/live and /health/ready, which are unauthenticated
   #bind: 127.0.0.1:9464
+  # Show client IDs instead of pseudonyms in /metrics, even if http.bind is not a loopback address
+  #exposeClientIds: false
 
 # Broker statistics and events under $SYS.
 sys:

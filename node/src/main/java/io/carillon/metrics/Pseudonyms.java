@@ -26,7 +26,8 @@ final class Pseudonyms {
             }
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(key);
-            return "hidden-" + HexFormat.of().formatHex(mac.doFinal(name.getBytes(UTF_8)), 0, BYTES);
+            return "hidden-"
+                    + HexFormat.of().formatHex(mac.doFinal(name.getBytes(UTF_8)), 0, BYTES);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JVM lacks " + ALGORITHM, e);
         }

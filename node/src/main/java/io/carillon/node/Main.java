@@ -94,7 +94,8 @@ public final class Main {
                 var _ = Logging.start(new LogConfig(LogConfig.Format.TEXT, LogConfig.Level.ERROR));
                 exitAfterOutput(FileCheck.run(config, System.out, System.err));
             }
-            case Startup.Run(EffectiveConfig effective, Optional<Path> file) -> run(effective, file, hangup);
+            case Startup.Run(EffectiveConfig effective, Optional<Path> file) ->
+                    run(effective, file, hangup);
             case Startup.Refused(String cause) -> {
                 Logging.start(new LogConfig(LogConfig.Format.JSON, LogConfig.Level.ERROR))
                         .process()
@@ -126,7 +127,8 @@ public final class Main {
         }
     }
 
-    private static void run(EffectiveConfig effective, Optional<Path> configFile, ReloadSignal hangup) {
+    private static void run(
+            EffectiveConfig effective, Optional<Path> configFile, ReloadSignal hangup) {
         CarillonConfig config = effective.config();
         // Netty reads it on first use. An explicit JVM option wins.
         if (System.getProperty(BUFFERS_MAX) == null) {

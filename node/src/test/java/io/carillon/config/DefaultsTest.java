@@ -107,6 +107,7 @@ final class DefaultsTest {
             delayed.maxMessagesPerUser 100000
             http.bind 127.0.0.1:9464
             http.enabled true
+            http.exposeClientIds false
             log.format TEXT
             log.level INFO
             mqtt.allowEmptyClientId true

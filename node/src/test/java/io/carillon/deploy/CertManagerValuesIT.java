@@ -50,7 +50,9 @@ final class CertManagerValuesIT {
     @Test
     void theNodeCertificateFollowsAnotherCaBeforeThatExpires() throws IOException {
         JsonObject certificate =
-                Chart.render(folder, "nodeTls: {certManager: {enabled: true, issuerRef: {name: own}}}")
+                Chart.render(
+                                folder,
+                                "nodeTls: {certManager: {enabled: true, issuerRef: {name: own}}}")
                         .spec("Certificate", "carillon-node-tls");
 
         assertFalse(certificate.has("duration"));

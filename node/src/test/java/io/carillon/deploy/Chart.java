@@ -71,7 +71,9 @@ record Chart(List<JsonObject> objects) {
     }
 
     static Chart renderFrom(Path folder, Path... values) {
-        return renderExactly(folder, Stream.concat(Stream.of(PLAINTEXT), Stream.of(values)).toArray(Path[]::new));
+        return renderExactly(
+                folder,
+                Stream.concat(Stream.of(PLAINTEXT), Stream.of(values)).toArray(Path[]::new));
     }
 
     /** Renders the chart without {@link #PLAINTEXT}. */

@@ -366,7 +366,13 @@ final class ChartUpgradeIT {
 
     private Chart upgrade(String values) throws IOException {
         Path file = Files.writeString(folder.resolve("upgrade.yaml"), values);
-        String output = kubernetes.upgrade(copy).withValuesFile(Chart.PLAINTEXT).withValuesFile(file).call().getOutput();
+        String output =
+                kubernetes
+                        .upgrade(copy)
+                        .withValuesFile(Chart.PLAINTEXT)
+                        .withValuesFile(file)
+                        .call()
+                        .getOutput();
         return Chart.parse(output.split("NOTES:", 2)[1]);
     }
 

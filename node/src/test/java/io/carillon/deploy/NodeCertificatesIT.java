@@ -114,13 +114,15 @@ final class NodeCertificatesIT {
                 "nodeTls: {certManager: {enabled: true, createCa: true}}"
             })
     void anOfflineRenderingWithACertificateRequiresTls(String values) throws Exception {
-        PeerTlsConfig tls = NodePod.of(renderExactly(values)).config(folder).clusterTls().orElseThrow();
+        PeerTlsConfig tls =
+                NodePod.of(renderExactly(values)).config(folder).clusterTls().orElseThrow();
 
         assertFalse(tls.allowPlaintext());
     }
 
     private Chart renderExactly(String values) throws IOException {
-        return Chart.renderExactly(Chart.FOLDER, Files.writeString(folder.resolve("v.yaml"), values));
+        return Chart.renderExactly(
+                Chart.FOLDER, Files.writeString(folder.resolve("v.yaml"), values));
     }
 
     @Test

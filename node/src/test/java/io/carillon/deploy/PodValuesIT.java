@@ -118,7 +118,8 @@ final class PodValuesIT {
     void noUpgradeChangesPersistence() throws IOException {
         try (EmptyKubernetes kubernetes = new EmptyKubernetes()) {
             kubernetes.runs(Chart.render());
-            UpgradeCommand upgrade = kubernetes.upgrade(Chart.FOLDER).withValuesFile(Chart.PLAINTEXT);
+            UpgradeCommand upgrade =
+                    kubernetes.upgrade(Chart.FOLDER).withValuesFile(Chart.PLAINTEXT);
             assertTrue(upgrade.call().getOutput().contains("3 nodes"));
 
             upgrade.set("persistence.enabled", false);

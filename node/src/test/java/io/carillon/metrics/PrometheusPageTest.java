@@ -1,8 +1,8 @@
 package io.carillon.metrics;
 
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -107,7 +107,9 @@ final class PrometheusPageTest {
             assertEquals(2, hidden.size());
             hidden.forEach(line -> assertTrue(line.contains("{client=\"hidden-"), line));
             assertHas(queueLines(page.text()), "carillon_queue{client=\"pump-7\",node=\"n\"} 1.0");
-            assertTrue(page.samples().stream().anyMatch(each -> each.labels().containsValue("pump-8")));
+            assertTrue(
+                    page.samples().stream()
+                            .anyMatch(each -> each.labels().containsValue("pump-8")));
             assertEquals(hidden, queueLines(page.textWithoutClientIds()));
             assertNotEquals(hidden, queueLines(other.textWithoutClientIds()));
         }

@@ -8,9 +8,9 @@ import io.carillon.loop.AnyThread;
 import io.carillon.metrics.Readiness;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,8 +72,11 @@ public final class PublicProblems {
         for (Finding.Subject subject : problem.getSubjectsList()) {
             String name = subject.getName();
             if (CLIENT_KINDS.contains(subject.getKind()) && !name.isEmpty()) {
-                String cut = name.substring(0, Math.min(name.length(), WarningRule.SUBJECT_LENGTH_MAX));
-                String whole = "(?<!\\w)(?:%s|%s)(?!\\w)".formatted(Pattern.quote(name), Pattern.quote(cut));
+                String cut =
+                        name.substring(0, Math.min(name.length(), WarningRule.SUBJECT_LENGTH_MAX));
+                String whole =
+                        "(?<!\\w)(?:%s|%s)(?!\\w)"
+                                .formatted(Pattern.quote(name), Pattern.quote(cut));
                 rest = rest.replaceAll(whole, "(hidden)");
             }
         }

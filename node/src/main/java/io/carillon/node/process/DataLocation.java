@@ -34,7 +34,9 @@ public record DataLocation(
                 dataDir,
                 configFile,
                 Path.of("").toAbsolutePath(),
-                Path.of(state.startsWith("/") ? state : HomePath.expand("~/.local/state"), "carillon"));
+                Path.of(
+                        state.startsWith("/") ? state : HomePath.expand("~/.local/state"),
+                        "carillon"));
     }
 
     /**

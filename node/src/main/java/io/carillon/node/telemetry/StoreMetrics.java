@@ -29,7 +29,8 @@ public final class StoreMetrics {
 
     /** The queues above their guaranteed share that each shard would trim first. */
     public static MetricTable borrowers(Supplier<Map<String, DiskBudget.Borrower>> borrowers) {
-        return new MeterTable<>("client", borrowers).namingClients()
+        return new MeterTable<>("client", borrowers)
+                .namingClients()
                 .with(
                         Metric.Kind.GAUGE,
                         "queue.borrowed.bytes",

@@ -34,7 +34,8 @@ public final class StreamMetrics {
     }
 
     public static MetricTable readers(Supplier<Map<String, ReaderLag>> readers) {
-        return new MeterTable<>("reader", readers).namingClients()
+        return new MeterTable<>("reader", readers)
+                .namingClients()
                 .with(
                         Metric.Kind.GAUGE,
                         "stream.reader.lag.messages",

@@ -104,7 +104,9 @@ public final class Telemetry implements AutoCloseable {
                             ? Optional.of(
                                     HttpEndpoint.open(
                                             config.get(HttpKeys.BIND),
-                                            showsClientIds ? page::text : page::textWithoutClientIds,
+                                            showsClientIds
+                                                    ? page::text
+                                                    : page::textWithoutClientIds,
                                             standing,
                                             readiness))
                             : Optional.empty());
