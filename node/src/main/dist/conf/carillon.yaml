@@ -521,11 +521,11 @@ mqtt:
   # Accept subscription identifiers
   #subscriptionIdentifiers: true
   # Maximum Session Expiry Interval: how long an offline client's session is kept; never for no limit
-  #sessionExpiryMax: 7d
+  #sessionExpiryMax: never
   # Maximum subscriptions per client
   #maxSubscriptionsPerClient: 10000
   sessions:
-    # Approximate size limit for all durable (persistent) sessions, counting IDs, wills and filters; beyond it new sessions are rejected. auto is half of the heap, at most 8GiB
+    # Approximate size limit for all durable (persistent) sessions, counting IDs, wills and filters; at the limit, offline sessions are deleted to make room for new ones. auto is half of the heap, at most 8GiB
     #maxBytes: auto
     # Approximate size limit for the durable sessions of one user
     #maxBytesPerUser: off

@@ -118,8 +118,9 @@ rows:
         query: sum(carillon_retained_messages{$on})
         legend: retained
       - timeseries: Sessions and wills
-        help: Expired sessions and published last will messages.
+        help: Expired sessions, those deleted at the session limit, and published last will messages.
         unit: cps
         queries:
           sessions expired: sum(rate(carillon_sessions_expired_total{$on}[$__rate_interval]))
+          sessions displaced: sum(rate(carillon_sessions_displaced_total{$on}[$__rate_interval]))
           wills: sum(rate(carillon_wills_total{$on}[$__rate_interval]))

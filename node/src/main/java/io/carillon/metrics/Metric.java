@@ -193,6 +193,10 @@ public enum Metric {
             "sessions.refused",
             "New durable sessions rejected by mqtt.sessions.maxBytes or maxBytesPerUser"),
     SESSIONS_EXPIRED(COUNTER, "sessions.expired", "Expired durable sessions"),
+    SESSIONS_DISPLACED(
+            COUNTER,
+            "sessions.displaced",
+            "Offline sessions deleted to make room for new ones at mqtt.sessions.maxBytes"),
     QUEUED(COUNTER, "queued", "Messages enqueued for durable sessions"),
     QUEUE_ENTERED(
             COUNTER,

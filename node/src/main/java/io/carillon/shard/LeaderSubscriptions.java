@@ -112,7 +112,7 @@ public final class LeaderSubscriptions {
     private @Nullable Outcome checkNew(
             String clientId, Subscription subscription, Principal owner) {
         long bytes = SessionBytes.of(clientId, owner, 0) + SessionBytes.of(subscription.filter());
-        return shard.sessionQuota().exceededBy(bytes, owner.userName()) == null
+        return shard.sessionQuota().admit(bytes, owner.userName()) == null
                 ? null
                 : Outcome.OVER_LIMIT;
     }

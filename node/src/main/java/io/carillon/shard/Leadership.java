@@ -238,6 +238,7 @@ final class Leadership {
     /** Removes the next sessions from the trie and the metrics; returns true if more are left. */
     boolean unloadSlice() {
         if (unloading == null) {
+            sessions.stopDisplacing();
             unloading = context.clients().values().iterator();
         }
         for (int work = 0; unloading.hasNext(); work += 1 + sessions.unload(unloading.next())) {

@@ -152,7 +152,7 @@ final class DefaultsTest {
             mqtt.retained.enabled true
             mqtt.retained.maxBytes 1073741824
             mqtt.retained.maxMessages 1000000
-            mqtt.sessionExpiryMax 604800000
+            mqtt.sessionExpiryMax 4294967295000
             mqtt.sessions.maxBytes 8589934592
             mqtt.sessions.maxBytesPerUser 0
             mqtt.sessions.offlineInMemory 8192

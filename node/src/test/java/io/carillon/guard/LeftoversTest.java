@@ -1,5 +1,6 @@
 package io.carillon.guard;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -61,22 +62,19 @@ final class LeftoversTest {
             for (int i = 0; i < 5; i++) {
                 assertEquals(ReasonCode.SUCCESS, leaveSession(node, MqttVersion.V5, "ghost-" + i));
             }
-            assertEquals(ReasonCode.QUOTA_EXCEEDED, leaveSession(node, MqttVersion.V5, "ghost-5"));
-            assertEquals(
-                    ReasonCode.SERVER_UNAVAILABLE,
-                    leaveSession(node, MqttVersion.V3_1_1, "ghost-6"));
-            assertEquals(2, node.metric("carillon_sessions_refused_total"));
+            // A node that has just started refuses instead, for up to a second.
+            await().until(
+                            () ->
+                                    leaveSession(node, MqttVersion.V5, "ghost-5")
+                                            == ReasonCode.SUCCESS);
+
+            // Deleting a session publishes its will, and frees the space.
+            Message will = client.expect(Publish.class).message();
+            assertTrue(will.topic().name().matches("ghosts/ghost-[0-4]"), will.topic().name());
+            assertEquals(WILL_BYTES, will.payload().length);
+            await().until(() -> node.metric("carillon_sessions_displaced_total") == 1);
             double bytes = node.metric("carillon_sessions_bytes");
             assertTrue(bytes > 5 * WILL_BYTES && bytes < 256 << 10, bytes + " bytes");
-
-            // An existing session can still be resumed. Ending it publishes its will, and frees the
-            // space.
-            assertEquals(ReasonCode.SUCCESS, leaveSession(node, MqttVersion.V5, "ghost-0"));
-            node.connect("ghost-1").close();
-            Message will = client.expect(Publish.class).message();
-            assertEquals("ghosts/ghost-1", will.topic().name());
-            assertEquals(WILL_BYTES, will.payload().length);
-            assertEquals(ReasonCode.SUCCESS, leaveSession(node, MqttVersion.V5, "ghost-7"));
         }
     }
 }

@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** QoS 2 messages of durable clients are stored once, across reconnects and crashes. */
 class ExactlyOncePublisherTest {
@@ -172,9 +174,9 @@ class ExactlyOncePublisherTest {
         assertEquals(all.size(), node.rows(Spaces.ORIGINS).size());
     }
 
-    @Test
-    void deduplicationLastsAsLongAsASessionCan() {
-        long month = Duration.ofDays(30).toMillis();
+    @ParameterizedTest
+    @CsvSource({"30, 30", "49710, 729"})
+    void deduplicationLastsAsLongAsASessionCanUpToTwoYears(int expiryDays, int keptDays) {
         node =
                 TestNode.start(
                         2,
@@ -187,11 +189,11 @@ class ExactlyOncePublisherTest {
                                         () -> 100,
                                         1,
                                         Long.MAX_VALUE,
-                                        month)));
+                                        Duration.ofDays(expiryDays).toMillis())));
         receivers("a");
         TestClient.durable(node, "p").send(publish(1, "x", false));
         node.run();
-        node.clock.advanceMillis(month);
+        node.clock.advanceMillis(Duration.ofDays(keptDays).toMillis());
         passSteadily();
         assertFalse(node.rows(Spaces.ORIGINS).isEmpty());
         node.clock.advanceMillis(Duration.ofDays(2).toMillis());

@@ -89,7 +89,7 @@ final class SessionQuotaTest {
     void whereThereIsNoRoomNobodyBeginsASession() {
         restart(2 * SESSION_BYTES + 10, 0);
         TestClient first = TestClient.durable(node, "a");
-        TestClient.durable(node, "b").vanish();
+        TestClient.durable(node, "b");
         assertRefused("c", DURABLE);
         TestClient.connect(node, "c", TRANSIENT);
         assertRefused("c", DURABLE);

@@ -282,7 +282,7 @@ public final class MqttKeys {
             KEYS.of(
                     "mqtt.sessionExpiryMax",
                     Units.orWord("never", NEVER * 1_000, Units.millis("0", "49709d")),
-                    "7d",
+                    "never",
                     "Maximum Session Expiry Interval: how long an offline client's session is kept; never for no limit");
 
     public static final Key<Integer> MAX_SUBSCRIPTIONS_PER_CLIENT =
@@ -298,7 +298,7 @@ public final class MqttKeys {
                             "mqtt.sessions.maxBytes",
                             Units.bytes("64KiB", "1024TiB"),
                             "8GiB",
-                            "Approximate size limit for all durable (persistent) sessions, counting IDs, wills and filters; beyond it new sessions are rejected. auto is half of the heap, at most 8GiB"));
+                            "Approximate size limit for all durable (persistent) sessions, counting IDs, wills and filters; at the limit, offline sessions are deleted to make room for new ones. auto is half of the heap, at most 8GiB"));
 
     public static final Key<Long> SESSIONS_MAX_BYTES_PER_USER =
             KEYS.clusterWide(

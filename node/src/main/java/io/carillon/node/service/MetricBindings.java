@@ -241,6 +241,7 @@ public final class MetricBindings {
                 .read(Metric.SESSIONS_BYTES, shards.sessionBytes::get)
                 .read(Metric.SESSIONS_REFUSED, shards.sessionsRefused::sum)
                 .read(Metric.SESSIONS_EXPIRED, shards.sessionsExpired::sum)
+                .read(Metric.SESSIONS_DISPLACED, shards.sessionsDisplaced::sum)
                 .read(Metric.QUEUED, shards.queued::sum)
                 .read(Metric.QUEUE_MESSAGES, shards.queuedMessages::get)
                 .read(Metric.QUEUE_BYTES, shards.queuedBytes::get)

@@ -42,6 +42,7 @@ public final class ShardMetrics {
 
     public final LongAdder wills = new LongAdder();
     public final LongAdder sessionsExpired = new LongAdder();
+    public final LongAdder sessionsDisplaced = new LongAdder();
     public final LongAdder subscriptionsTooMany = new LongAdder();
     public final LongAdder subscriptionsTooLong = new LongAdder();
     public final LongAdder subscriptionsAdded = new LongAdder();

@@ -51,7 +51,10 @@ record ConnectRules(ShardContext shard) {
                         || row.willDelaySeconds() > 0);
     }
 
-    /** Refuses a new session that would exceed the size limits. Returns true if it did. */
+    /**
+     * Refuses a new session for which there is no room, and none can be made. Returns true if it
+     * did.
+     */
     boolean isOneTooMany(AttachRequest request) {
         if (shard.settings().isExempt(request.clientId())) {
             return false;
@@ -63,7 +66,7 @@ record ConnectRules(ShardContext shard) {
                         request.principal(),
                         will == null ? 0 : will.message().bytes());
         String user = request.principal().userName();
-        String limit = shard.sessionQuota().exceededBy(bytes, user);
+        String limit = shard.sessionQuota().admit(bytes, user);
         if (limit == null) {
             return false;
         }

@@ -27,9 +27,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The life of the sessions of a shard: opened, loaded, disconnected and ended. */
 public final class Sessions implements EvictedSessions.Host {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
 
     /** A session whose import takes longer is deleted. */
     private static final long IMPORT_MILLIS_MAX = 3_600_000;
@@ -42,6 +45,7 @@ public final class Sessions implements EvictedSessions.Host {
     private final EvictedSessions evicted;
     private final DeferredSessions deferred = new DeferredSessions(this::adopt);
     private final SessionExpiry expiry;
+    private final Displacement displacement;
     private final OfflineMembers offlineMembers;
     private final Set<Client> sinks = new LinkedHashSet<>();
 
@@ -59,6 +63,7 @@ public final class Sessions implements EvictedSessions.Host {
         this.cleanup = new SessionCleanup(shard, holding);
         this.evicted = new EvictedSessions(shard, this);
         this.expiry = new SessionExpiry(shard, this, evicted);
+        this.displacement = new Displacement(shard, this);
         this.writer = new SessionWriter(shard, this, expiry);
     }
 
@@ -242,6 +247,7 @@ public final class Sessions implements EvictedSessions.Host {
         if (!session.row().live()) {
             expiry.schedule(session.row());
             evicted.evictor().offline(client);
+            displacement.offline(client);
         }
     }
 
@@ -295,6 +301,9 @@ public final class Sessions implements EvictedSessions.Host {
         expiry.handleDeadlines(client);
         leaveWillToStore(client);
         shard.sessionQuota().count(client);
+        if (client.session != null) {
+            displacement.offline(client);
+        }
     }
 
     /** A delayed will has returned to the session. */
@@ -320,6 +329,7 @@ public final class Sessions implements EvictedSessions.Host {
         for (SessionRow row :
                 Objects.requireNonNullElse(overdue.remove(clientId), List.<SessionRow>of())) {
             DurableSession session = restored(row);
+            logIfExpired(session);
             connections.load(session);
             evicted.evictor().ended(row.session());
             cleanup.clear(session);
@@ -349,7 +359,7 @@ public final class Sessions implements EvictedSessions.Host {
 
     /** Publishes due wills and ends expired sessions. Called about once a second. */
     public void tick() {
-
+        displacement.tick();
         if (shard.clock().timersPaused()) {
             evicted.tick();
             return;
@@ -357,6 +367,11 @@ public final class Sessions implements EvictedSessions.Host {
         expiry.tick();
         evicted.tick();
         offlineMembers.tick();
+    }
+
+    /** The leadership has ended. */
+    public void stopDisplacing() {
+        displacement.stop();
     }
 
     public WillWindow willWindow() {
@@ -410,8 +425,22 @@ public final class Sessions implements EvictedSessions.Host {
             shard.journal().append(new SessionRemoved(willRow.session(), List.of()));
         }
         if (session != null) {
+            logIfExpired(session);
             cleanup.clear(session);
             SinkStates.delete(shard, sink);
+        }
+    }
+
+    private void logIfExpired(DurableSession session) {
+        SessionRow row = session.row();
+        boolean expired = row.expirySeconds() > 0 && row.isOver(shard.clock()::hasPassed);
+        long messages = expired ? session.outbox().size().messages() : 0;
+        if (messages > 0) {
+            LOG.warn(
+                    "the session of client {} has expired after {} s offline, and its {} queued messages are deleted; to keep them longer, raise its Session Expiry Interval, and mqtt.sessionExpiryMax if that is set",
+                    row.clientId(),
+                    row.expirySeconds(),
+                    messages);
         }
     }
 

@@ -34,6 +34,9 @@ public final class DeduplicationTable implements DeduplicationRows {
     /** The minimum for a session's rows; a longer session expiry extends it. */
     public static final long SESSION_KEPT_MILLIS = Duration.ofDays(7).toMillis();
 
+    /** The maximum. A shard does not learn that a session has ended, and most never expire. */
+    public static final long SESSION_KEPT_MILLIS_MAX = Duration.ofDays(730).toMillis();
+
     public static final long WILL_KEPT_MILLIS = Duration.ofHours(1).toMillis();
 
     /**
@@ -196,10 +199,11 @@ public final class DeduplicationTable implements DeduplicationRows {
                         || OrderFences.PACKET.equals(via);
         long kept =
                 ofSession
-                        ? Math.max(
-                                SESSION_KEPT_MILLIS,
+                        ? Math.clamp(
                                 shard.settings().sessions().expiryMillisMax()
-                                        + DISCONNECT_MILLIS_MAX)
+                                        + DISCONNECT_MILLIS_MAX,
+                                SESSION_KEPT_MILLIS,
+                                SESSION_KEPT_MILLIS_MAX)
                         : WILL_KEPT_MILLIS;
         return shard.clock().hasPassed(row.atMillis() + kept);
     }

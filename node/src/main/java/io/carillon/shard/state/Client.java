@@ -39,6 +39,9 @@ public final class Client implements Watcher.Party {
     /** The session's size as last counted by {@link SessionQuota}. */
     long countedBytes;
 
+    /** The part of {@link #countedBytes} that was counted as connected: all or nothing. */
+    long connectedBytes;
+
     public long attachment;
     public @Nullable ClientChannel channel;
     public Principal principal = Principal.ANONYMOUS;

@@ -9,11 +9,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the memory of the durable sessions that this node leads, and decides when no more fit.
- * Existing sessions are kept whatever the limits. The per-user limit does not apply to anonymous
- * clients. Thread-safe; bounded by the number of users with sessions.
+ * Existing sessions can be resumed whatever the limits. The per-user limit does not apply to
+ * anonymous clients. Thread-safe; bounded by the number of users with sessions.
  */
 public final class SessionQuota {
+    /**
+     * Offline sessions may always keep this part of the limit. Below it, the node is full of
+     * connected clients, and each new one would cost dozens of evicted sessions.
+     */
+    private static final int OFFLINE_PART = 10;
+
+    private static final int OVERDRAFT_PART = 16;
+    private static final long OVERDRAFT_BYTES_MIN = 64 << 10;
+
     private final SessionLimits limits;
+    private final Overdraft overdraft;
+    private final AtomicLong connected = new AtomicLong();
     private final AtomicLong total;
     private final LongSupplier routeBytes;
     private final Map<String, Long> users = new ConcurrentHashMap<>();
@@ -25,6 +36,36 @@ public final class SessionQuota {
         this.routeBytes = routeBytes;
         this.limits = limits;
         this.total = total;
+        this.overdraft =
+                new Overdraft(Math.max(OVERDRAFT_BYTES_MIN, limits.bytesMax() / OVERDRAFT_PART));
+    }
+
+    public Overdraft overdraft() {
+        return overdraft;
+    }
+
+    /**
+     * Like {@link #exceededBy}, but at the node's limit it lets offline sessions make room for the
+     * bytes.
+     */
+    public @Nullable String admit(long more, @Nullable String user) {
+        String limit = exceededBy(more, user);
+        return limit == null
+                        || (!exceedsUser(more, user) && mayDisplace() && overdraft.borrow(more))
+                ? null
+                : limit;
+    }
+
+    /** Cancels the overdraft if there is room after all. Called about once a second. */
+    public void reviewOverdraft() {
+        if (!exceedsNode(total.get()) || !mayDisplace()) {
+            overdraft.cancel();
+        }
+    }
+
+    private boolean mayDisplace() {
+        long all = total.get();
+        return all - connected.get() > Math.min(all, limits.bytesMax()) / OFFLINE_PART;
     }
 
     /**
@@ -35,11 +76,13 @@ public final class SessionQuota {
         if (exceedsNode(total.get() + more)) {
             return "mqtt.sessions.maxBytes";
         }
-        boolean isFull =
-                limits.userBytesMax() > 0
-                        && user != null
-                        && users.getOrDefault(user, 0L) + more > limits.userBytesMax();
-        return isFull ? "mqtt.sessions.maxBytesPerUser" : null;
+        return exceedsUser(more, user) ? "mqtt.sessions.maxBytesPerUser" : null;
+    }
+
+    private boolean exceedsUser(long more, @Nullable String user) {
+        return limits.userBytesMax() > 0
+                && user != null
+                && users.getOrDefault(user, 0L) + more > limits.userBytesMax();
     }
 
     /** True from about three quarters of the node's limit on. */
@@ -79,6 +122,9 @@ public final class SessionQuota {
         long more = bytes - client.countedBytes;
         client.countedBytes = bytes;
         total.addAndGet(more);
+        long connectedBytes = client.isLive() ? bytes : 0;
+        connected.addAndGet(connectedBytes - client.connectedBytes);
+        client.connectedBytes = connectedBytes;
         countForUser(client.principal.userName(), more);
     }
 

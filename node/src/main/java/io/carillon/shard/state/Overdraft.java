@@ -1,0 +1,85 @@
+package io.carillon.shard.state;
+
+import io.carillon.timing.ThrottledLog;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The bytes that a node has admitted beyond its session limit, and that offline sessions must make
+ * room for. The limit is the node's, so its shards take turns by whose session should go first.
+ *
+ * <p>Only what was admitted is owed. A node that exceeds its limit after a failover, or because the
+ * limit was lowered, deletes nothing for that. Thread-safe.
+ */
+public final class Overdraft {
+    /** The rank of a shard that has yet to search its sessions. It sorts first. */
+    public static final long UNKNOWN = -1;
+
+    /** The rank of a shard that has no session to give up. */
+    public static final long NONE = Long.MAX_VALUE;
+
+    private final long bytesMax;
+    private final ThrottledLog log = new ThrottledLog();
+
+    /** The rank of each shard's next session, by the task that wakes the shard. */
+    private final Map<Runnable, Long> offers = new LinkedHashMap<>();
+
+    private long bytes;
+
+    Overdraft(long bytesMax) {
+        this.bytesMax = bytesMax;
+    }
+
+    /** Returns false if no shard can make room, or if they are too far behind. */
+    synchronized boolean borrow(long more) {
+        if (bytes >= bytesMax || offers.values().stream().allMatch(rank -> rank == NONE)) {
+            return false;
+        }
+        bytes += more;
+        wakeFirst();
+        return true;
+    }
+
+    public synchronized void repay(long freed) {
+        bytes = Math.max(0, bytes - freed);
+    }
+
+    synchronized void cancel() {
+        bytes = 0;
+    }
+
+    /**
+     * Records the rank of a shard's next session. Returns true if that session is to be deleted
+     * now; otherwise it wakes the shard whose turn it is, if any.
+     *
+     * @param shard must only enqueue
+     */
+    public synchronized boolean offer(Runnable shard, long rank) {
+        offers.put(shard, rank);
+        if (bytes > 0 && rank != NONE && offers.values().stream().allMatch(each -> rank <= each)) {
+            return true;
+        }
+        wakeFirst();
+        return false;
+    }
+
+    public synchronized void withdraw(Runnable shard) {
+        offers.remove(shard);
+        wakeFirst();
+    }
+
+    private void wakeFirst() {
+        if (bytes > 0) {
+            offers.entrySet().stream()
+                    .filter(each -> each.getValue() != NONE)
+                    .min(Map.Entry.comparingByValue())
+                    .ifPresent(first -> first.getKey().run());
+        }
+    }
+
+    /** True once a minute for the whole node. */
+    public boolean isLogDue(long nowMillis) {
+        return log.isDue("", TimeUnit.MILLISECONDS.toNanos(nowMillis));
+    }
+}
