@@ -91,6 +91,7 @@ public record ConfigReader(
         CarillonConfig.KEYS.put(
                 Mapping.gather(file, CarillonConfig.KEYS, problems), values, problems);
         putAllButFile(sets, values, problems);
+        CarillonConfig.KEYS.rejectMasks(values, problems);
         Fallbacks.fill(values, hostName, memory);
         Fallbacks.zone(values, environment, problems);
         CarillonConfig config = CarillonConfig.from(values, memory, problems);

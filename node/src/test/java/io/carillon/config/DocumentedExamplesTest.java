@@ -87,7 +87,7 @@ final class DocumentedExamplesTest {
     void printedAndReadBackPrintsTheSame(String page, String yaml) throws ConfigException {
         String printed = printWithoutOrigins(withSampleFiles(yaml));
 
-        assertEquals(printed, printWithoutOrigins(printed), page);
+        assertEquals(printed, printWithoutOrigins(printed.replace("****", "secret")), page);
     }
 
     private static String printWithoutOrigins(String yaml) throws ConfigException {

@@ -23,6 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The printed configuration. */
 final class EffectiveConfigTest {
+    private static final String SINK = "sinks: {a: {topics: a, http: {url: 'https://example.org'}}}";
+
     private static final String NAMED_SECTIONS =
             """
             auth: {jwt: {issuer: 'https://login.example.org', audience: mqtt}}
@@ -126,6 +128,29 @@ final class EffectiveConfigTest {
         assertTrue(yaml.startsWith("node:\n  name: '" + name + "' #"), yaml);
         assertTrue(yaml.contains("\n  replicas: 3\n"), yaml);
         assertEquals(name, Configs.read(yaml).get(NodeKeys.NAME));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "sinks.a.password=s3cret",
+                "sinks.a.http.url=https://example.org/s3cret",
+                "sinks.a.http.headers=X-Key=s3cret",
+                "sinks.a.http.body={\"token\": \"s3cret\"}"
+            })
+    void aMaskIsNotReadBackAsTheSecret(String set) throws ConfigException {
+        String printed = Configs.effective(SINK, Map.of(), set).toYaml();
+
+        List<String> problems = Configs.problems(printed);
+
+        assertEquals(1, problems.size(), problems.toString());
+        assertTrue(problems.getFirst().contains("**** in place of a secret"), problems.toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sinks.a.password=a****b", "sinks.a.http.body=**** alarm ****"})
+    void otherAsterisksAreOrdinaryText(String set) {
+        assertEquals(List.of(), Configs.problems(SINK, set));
     }
 
     @Test

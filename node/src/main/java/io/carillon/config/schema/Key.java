@@ -84,6 +84,16 @@ public record Key<T>(
         return secret() ? Masking.MASK : type.display(value);
     }
 
+    /** True if the text has a mask where {@link #display} would put one. */
+    boolean isMasked(String text) {
+        try {
+            return text.contains(Masking.MASK)
+                    && display(type.parse(text.replace(Masking.MASK, "secret"))).equals(text);
+        } catch (InvalidValue _) {
+            return false;
+        }
+    }
+
     public String path(String name) {
         return path.replace("*", name);
     }

@@ -172,6 +172,18 @@ public final class KeyTable {
         }
     }
 
+    /** Reports secrets that are still masked, as in the output of {@code --print-config}. */
+    public void rejectMasks(Values values, Problems problems) {
+        for (Setting setting : values.below("")) {
+            String text = setting.text();
+            if (text != null && find(setting.path()).filter(key -> key.isMasked(text)).isPresent()) {
+                problems.add(
+                        setting.origin(),
+                        setting.path() + " has " + Masking.MASK + " in place of a secret: enter the real value");
+            }
+        }
+    }
+
     /** True if the setting is valid and should be applied. */
     private boolean check(Setting setting, Problems problems) {
         String path = setting.path();
