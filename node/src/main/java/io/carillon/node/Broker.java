@@ -9,6 +9,7 @@ import io.carillon.auth.stored.PasswordFileEdits;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.EffectiveConfig;
 import io.carillon.config.certificate.CertificateChecks;
+import io.carillon.config.certificate.CertificateProblem;
 import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.cluster.PeerTlsConfig;
 import io.carillon.config.node.CanaryKeys;
@@ -109,7 +110,10 @@ public final class Broker implements AutoCloseable {
         this.config = effective.config();
         config.notes().forEach(note -> LOG.info("{}", note));
         config.warnings().forEach(warning -> LOG.warn("{}", warning));
-        CertificateChecks.log(config, LOG);
+        Optional<CertificateProblem> unsafe = CertificateChecks.atStartup(config, LOG);
+        if (unsafe.isPresent()) {
+            throw new StartException(unsafe.get().toString());
+        }
         try {
             this.listeners = wire(new SystemEnvironment(config, store), logLinesLost);
         } catch (ListenException e) {

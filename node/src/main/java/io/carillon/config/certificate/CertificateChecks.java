@@ -39,6 +39,7 @@ public final class CertificateChecks {
      */
     public static final String UNREADABLE = "CertificateUnreadable";
 
+    private static final String SHARED_CA = "SharedClusterCa";
     private static final String UNUSABLE = "CertificateUnusable";
 
     /** The extended key usages serverAuth and anyExtendedKeyUsage. */
@@ -70,7 +71,8 @@ public final class CertificateChecks {
             checks.read("admin.tls", config.admin().tls(), checks::admin);
         }
         if (config.get(ClusterKeys.ENABLED)) {
-            checks.read("cluster.tls", config.clusterTls(), checks::cluster);
+            boolean loopback = config.addresses().isLoopback();
+            checks.read("cluster.tls", config.clusterTls(), (section, tls) -> checks.cluster(section, tls, loopback));
         }
         return checks.found.stream().distinct().toList();
     }
@@ -84,13 +86,21 @@ public final class CertificateChecks {
     }
 
     /**
-     * Logs the problems at startup, which continues: other listeners work, and renewed files are
-     * reloaded.
+     * Logs the problems at startup, which mostly continues: other listeners work, and renewed files
+     * are reloaded.
+     *
+     * @return why the node must not start
      */
-    public static void log(CarillonConfig config, Logger log) {
-        of(config).stream()
-                .filter(each -> !each.id().equals(UNREADABLE))
-                .forEach(each -> each.log(log));
+    public static Optional<CertificateProblem> atStartup(CarillonConfig config, Logger log) {
+        for (CertificateProblem each : of(config)) {
+            if (each.id().equals(SHARED_CA) && each.isError()) {
+                return Optional.of(each);
+            }
+            if (!each.id().equals(UNREADABLE)) {
+                each.log(log);
+            }
+        }
+        return Optional.empty();
     }
 
     private <T> void read(String section, Optional<T> files, Check<T> check) {
@@ -135,7 +145,7 @@ public final class CertificateChecks {
         }
     }
 
-    private void cluster(String section, PeerTlsConfig tls) throws IOException {
+    private void cluster(String section, PeerTlsConfig tls, boolean loopback) throws IOException {
         var trust = new ChainTrust(CertificateFile.read(tls.authority()), tls.allowExpiredCa());
         X509Certificate[] chain =
                 TlsIdentity.read(tls.certificate(), tls.privateKey(), tls.privateKeyPassword())
@@ -152,20 +162,23 @@ public final class CertificateChecks {
                     "Use a valid certificate from cluster.tls.authority, with its intermediates, that allows serverAuth and clientAuth.");
         }
         authorities(section, ".authority", trust.authorities());
-        clientCas.forEach((key, cas) -> shared(key, cas, trust.authorities()));
+        boolean reliesOnTls = !loopback && !tls.allowPlaintext();
+        clientCas.forEach(
+                (key, cas) -> shared(key, cas, trust.authorities(), reliesOnTls && key.startsWith("listeners.")));
     }
 
-    private void shared(String key, Authorities clients, Authorities nodes) {
+    private void shared(String key, Authorities clients, Authorities nodes, boolean isError) {
         for (X509Certificate ca : clients.all()) {
             if (!nodes.issuersOf(ca).isEmpty()
                     || nodes.all().stream()
                             .anyMatch(each -> each.getPublicKey().equals(ca.getPublicKey()))) {
                 add(
-                        "SharedClusterCa",
-                        false,
+                        SHARED_CA,
+                        isError,
                         "%s: cluster.tls.authority also trusts %s, so its clients can join the cluster and read all data"
                                 .formatted(key, ca.getSubjectX500Principal()),
-                        "Give the nodes a dedicated CA; see docs/cluster.md.");
+                        "Give the nodes a dedicated CA; see docs/cluster.md#encryption-between-nodes."
+                                + (isError ? " Until then, firewall the cluster ports and set cluster.tls.allowPlaintext." : ""));
             }
         }
     }

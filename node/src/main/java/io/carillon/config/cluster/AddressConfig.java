@@ -73,7 +73,7 @@ public record AddressConfig(
     }
 
     /** True if both ports are bound and advertised on loopback addresses only. */
-    boolean isLoopback() {
+    public boolean isLoopback() {
         return Stream.of(bind, member(), peerBind, peer()).allMatch(BindAddress::isLoopback);
     }
 

@@ -4,6 +4,7 @@ import static io.carillon.testing.TestCa.FUTURE;
 import static io.carillon.testing.TestCa.PAST;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.config.CarillonConfig;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.helpers.NOPLogger;
 
 @Tag("slow")
 final class CertificateChecksTest {
@@ -146,5 +148,18 @@ final class CertificateChecksTest {
             file("cluster.tls.authority", nodes.certificate(), shared.certificate());
             expect("warning SharedClusterCa");
         }
+        assertTrue(starts());
+
+        settings.add("cluster.peerBind=10.0.0.1:7701");
+        expect("error SharedClusterCa");
+        assertFalse(starts());
+
+        settings.add("cluster.tls.allowPlaintext=true");
+        expect("warning SharedClusterCa");
+        assertTrue(starts());
+    }
+
+    private boolean starts() throws Exception {
+        return CertificateChecks.atStartup(ListenersUnderTest.config(settings), NOPLogger.NOP_LOGGER).isEmpty();
     }
 }
