@@ -9,11 +9,8 @@ data:
   # Shared by all revisions, so that scaling restarts no node.
   cluster.size: {{ include "carillon.replicas" . | quote }}
   cluster.founders: {{ include "carillon.nodes" . | quote }}
-  {{- /* Only pods of earlier charts mount carillon.yaml from here. Offline, they can't be ruled out. */}}
-  {{- if not (include "carillon.seesCluster" .) }}
-  carillon.yaml: |
-    {{- include "carillon.config" . | nindent 4 }}
-  {{- else if include "carillon.live.sources" (list . "carillon.yaml") | fromJsonArray }}
+  {{- /* Only pods of earlier charts mount carillon.yaml from here. */}}
+  {{- if include "carillon.live.sources" (list . "carillon.yaml") | fromJsonArray }}
   carillon.yaml: {{ include "carillon.live.configMap" . | fromJson | dig "data" "carillon.yaml" (include "carillon.config" .) | toJson }}
   {{- end }}
 {{- /*

@@ -263,6 +263,13 @@ final class ChartUpgradeIT {
     }
 
     @Test
+    void anOfflineRenderingKeepsTheConfigurationOutOfConfigMaps() throws IOException {
+        Chart chart = Chart.render(folder, "config: {sinks: {a: {password: hunter2}}}");
+
+        assertFalse(chart.objects().toString().contains("hunter2"));
+    }
+
+    @Test
     void podsOfTheReleasedChartKeepTheirConfiguration() throws IOException {
         runs("{}");
         kubernetes.has("v1", "ConfigMap", "carillon", "data: {carillon.yaml: before}");
