@@ -31,7 +31,7 @@ final class BridgeConfigTest {
         BridgeConfig plant = Configs.read(GOOD).bridges().get("plant");
         assertEquals(
                 List.of(
-                        new BridgeTopic("sensors/#", Direction.OUT, 0, "", ""),
+                        new BridgeTopic("sensors/#", Direction.OUT, 1, "", ""),
                         new BridgeTopic("a/#", Direction.BOTH, 2, "", "far/"),
                         new BridgeTopic("", Direction.IN, 1, "here", "there")),
                 plant.topics());

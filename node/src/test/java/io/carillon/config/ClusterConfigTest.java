@@ -327,7 +327,7 @@ final class ClusterConfigTest {
                 "sinks.s.topics=a/#,b;sinks.s.http.url=http://h | sinks.s.topics | [a/#, b]",
                 "node.name=n2 | bridges | []",
                 "bridges.b.topics=a/#;bridges.b.remotes=h:1 | bridges | [b]",
-                "bridges.b.topics=a/# in;bridges.b.remotes=h:1 | bridges.b.topics | [a/# in 0]"
+                "bridges.b.topics=a/# in;bridges.b.remotes=h:1 | bridges.b.topics | [a/# in 1]"
             })
     void whatOneNodeAppliesForAllIsCompared(String sets, String key, String text)
             throws ConfigException {

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The printed configuration. */
 final class EffectiveConfigTest {
-    private static final String SINK = "sinks: {a: {topics: a, http: {url: 'https://example.org'}}}";
+    private static final String SINK =
+            "sinks: {a: {topics: a, http: {url: 'https://example.org'}}}";
 
     private static final String NAMED_SECTIONS =
             """

@@ -36,10 +36,10 @@ final class ItemsTest {
         EffectiveConfig read =
                 Configs.effective(
                         BRIDGE + "      - 'geo/52.5,13.4/# out 1'\n      - a/b\n", Map.of());
-        List<String> topics = List.of("geo/52.5,13.4/# out 1", "a/b out 0");
+        List<String> topics = List.of("geo/52.5,13.4/# out 1", "a/b out 1");
         assertEquals(topics, topics(read.config()));
         String printed = read.toYaml();
-        assertTrue(printed.contains("topics: ['geo/52.5,13.4/# out 1', a/b out 0]"), printed);
+        assertTrue(printed.contains("topics: ['geo/52.5,13.4/# out 1', a/b out 1]"), printed);
         assertEquals(topics, topics(Configs.read(printed)));
     }
 
@@ -47,7 +47,7 @@ final class ItemsTest {
     void elsewhereItsCommaHasABackslash() throws ConfigException {
         String topics = "bridges.hq.topics=geo/52.5\\,13.4/# out 1, a/b";
         assertEquals(
-                List.of("geo/52.5,13.4/# out 1", "a/b out 0"),
+                List.of("geo/52.5,13.4/# out 1", "a/b out 1"),
                 topics(Configs.read("", "bridges.hq.remotes=127.0.0.1:1", topics)));
     }
 

@@ -94,7 +94,8 @@ final class SinkConfigTest {
                         || shown.contains("kafka")
                         || config.config().toString().contains("hunter2"),
                 shown);
-        assertEquals(columns(config.config()), columns(Configs.read(shown.replace("****", "secret"))));
+        assertEquals(
+                columns(config.config()), columns(Configs.read(shown.replace("****", "secret"))));
         assertEquals(List.of("a", "b"), List.copyOf(columns(config.config()).keySet()));
     }
 

@@ -12,7 +12,8 @@ import java.util.Locale;
 
 /**
  * A topic that a bridge forwards, in the syntax of Mosquitto's {@code topic} lines: {@code PATTERN
- * [out | in | both [QOS [LOCAL-PREFIX REMOTE-PREFIX]]]}, with {@code ""} for an empty field.
+ * [out | in | both [QOS [LOCAL-PREFIX REMOTE-PREFIX]]]}, with {@code ""} for an empty field. Unlike
+ * there, QoS defaults to 1, so that acknowledged messages survive an outage.
  *
  * @param pattern what follows the prefix, with wildcards; empty if each prefix is a whole topic
  * @param qos the highest QoS at which messages are forwarded, 0 to 2
@@ -75,7 +76,7 @@ public record BridgeTopic(
                 new BridgeTopic(
                         word(words, 0),
                         direction(words.length > 1 ? words[1] : "out", text),
-                        qos(words.length > 2 ? words[2] : "0", text),
+                        qos(words.length > 2 ? words[2] : "1", text),
                         word(words, 3),
                         word(words, 4));
         checkFilter(topic.localPrefix(), topic.pattern(), text);

@@ -72,7 +72,10 @@ public final class CertificateChecks {
         }
         if (config.get(ClusterKeys.ENABLED)) {
             boolean loopback = config.addresses().isLoopback();
-            checks.read("cluster.tls", config.clusterTls(), (section, tls) -> checks.cluster(section, tls, loopback));
+            checks.read(
+                    "cluster.tls",
+                    config.clusterTls(),
+                    (section, tls) -> checks.cluster(section, tls, loopback));
         }
         return checks.found.stream().distinct().toList();
     }
@@ -164,7 +167,12 @@ public final class CertificateChecks {
         authorities(section, ".authority", trust.authorities());
         boolean reliesOnTls = !loopback && !tls.allowPlaintext();
         clientCas.forEach(
-                (key, cas) -> shared(key, cas, trust.authorities(), reliesOnTls && key.startsWith("listeners.")));
+                (key, cas) ->
+                        shared(
+                                key,
+                                cas,
+                                trust.authorities(),
+                                reliesOnTls && key.startsWith("listeners.")));
     }
 
     private void shared(String key, Authorities clients, Authorities nodes, boolean isError) {
@@ -178,7 +186,9 @@ public final class CertificateChecks {
                         "%s: cluster.tls.authority also trusts %s, so its clients can join the cluster and read all data"
                                 .formatted(key, ca.getSubjectX500Principal()),
                         "Give the nodes a dedicated CA; see docs/cluster.md#encryption-between-nodes."
-                                + (isError ? " Until then, firewall the cluster ports and set cluster.tls.allowPlaintext." : ""));
+                                + (isError
+                                        ? " Until then, firewall the cluster ports and set cluster.tls.allowPlaintext."
+                                        : ""));
             }
         }
     }

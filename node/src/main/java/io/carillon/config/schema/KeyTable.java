@@ -176,10 +176,14 @@ public final class KeyTable {
     public void rejectMasks(Values values, Problems problems) {
         for (Setting setting : values.below("")) {
             String text = setting.text();
-            if (text != null && find(setting.path()).filter(key -> key.isMasked(text)).isPresent()) {
+            if (text != null
+                    && find(setting.path()).filter(key -> key.isMasked(text)).isPresent()) {
                 problems.add(
                         setting.origin(),
-                        setting.path() + " has " + Masking.MASK + " in place of a secret: enter the real value");
+                        setting.path()
+                                + " has "
+                                + Masking.MASK
+                                + " in place of a secret: enter the real value");
             }
         }
     }

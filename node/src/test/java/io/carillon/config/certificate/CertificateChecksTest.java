@@ -160,6 +160,8 @@ final class CertificateChecksTest {
     }
 
     private boolean starts() throws Exception {
-        return CertificateChecks.atStartup(ListenersUnderTest.config(settings), NOPLogger.NOP_LOGGER).isEmpty();
+        return CertificateChecks.atStartup(
+                        ListenersUnderTest.config(settings), NOPLogger.NOP_LOGGER)
+                .isEmpty();
     }
 }

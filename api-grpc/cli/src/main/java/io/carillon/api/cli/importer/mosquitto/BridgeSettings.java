@@ -163,7 +163,8 @@ final class BridgeSettings {
             throw line.wrong(
                     "PATTERN [in|out|both [QOS [LOCAL-PREFIX REMOTE-PREFIX]]] without quoted topics or $share");
         }
-        return String.join(" ", words.subList(0, given > 3 ? 5 : given));
+        // Mosquitto's default QoS is not Carillon's, so it is always written.
+        return String.join(" ", words.subList(0, given > 3 ? 5 : 3));
     }
 
     private static String unquoted(String word) {
