@@ -58,11 +58,11 @@ groups:
           severity: warning
         annotations:
           summary: "The queue of {{ $labels.client }} is running out of disk budget"
-          description: "In {{ $value | humanizeDuration }}, {{ $labels.client }} loses its oldest messages or, if it is protected, rejects publishes."
+          description: "In {{ $value | humanizeDuration }}, {{ $labels.client }} rejects publishes or, if it is abandoned, loses its oldest messages."
           panel: Storage / Time left
           runbook: >-
             Bring the consumer back, or remove an abandoned session with `carillonctl session delete`. To gain time,
-            enlarge the volumes or raise storage.queueBudget.
+            enlarge the volumes and any configured storage.queueBudget.
 
       - alert: CarillonStreamCutBack
         expr: |-

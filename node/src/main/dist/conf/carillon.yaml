@@ -550,10 +550,10 @@ mqtt:
   retained:
     # Support retained messages; if false, CONNACK reports that and retained publishes are rejected
     #enabled: true
-    # Maximum retained messages; at the limit new topics are rejected, but existing ones can be updated
-    #maxMessages: 1000000
-    # Maximum total size of retained messages on disk
-    #maxBytes: 1GiB
+    # Maximum retained messages; at the limit new topics are not retained, but existing ones can be updated. With auto, free disk space is the limit
+    #maxMessages: auto
+    # Maximum total size of retained messages. With auto, free disk space is the limit
+    #maxBytes: auto
   # Retain Sparkplug birth certificates under $sparkplug/certificates/
   #sparkplugAware: false
   shared:
@@ -600,7 +600,7 @@ storage:
   #writeBuffers: auto
   # Minimum free disk space; below it, messages that must be stored are rejected. auto is 256MiB, at most 1/16 of the volume
   #diskFreeMin: auto
-  # Disk space for streams, and for what queues without a configured limit borrow; auto is half of the volume. In a cluster, the smallest configured size decides
+  # Disk space for streams, and for what queues without a configured limit borrow; auto is half of the volume, which the queues of working consumers may exceed. In a cluster, the smallest configured size decides
   #queueBudget: auto
   # Backup directory; defaults to backups in node.dataDir. On the same file system, backups share files through hard links
   #backupDir: /var/backups/carillon # example

@@ -12,7 +12,7 @@ import java.util.List;
 /** Raises the feature level at an operator's request. Blocks. */
 public record UpgradeFinalizer(ReplicatedMetadata metadata) {
     private static final String BORROWING =
-            "At level 3, persistent queues without a configured limit or policy borrow from the disk budget (storage.queueBudget, by default half of the volume) and lose their oldest messages only when it runs out. Set mqtt.queue.maxMessages to keep fixed limits.";
+            "At level 3, persistent queues without a configured limit or policy borrow from the disk budget (storage.queueBudget, by default half of the volume) and lose their oldest messages only if they are abandoned when it runs out. Set mqtt.queue.maxMessages to keep fixed limits.";
 
     public FinalizeUpgradeResponse run(FinalizeUpgradeRequest request) throws Refused {
         int previous = metadata.features().current();

@@ -23,6 +23,7 @@ final class Allocation {
     final long limitBytes;
     final long reservedBytes;
     final long sharesBytes;
+    final long queuesBytes;
     private final List<ShardUsage> shards;
 
     /** Unprotected queues and whole streams, the smallest first. */
@@ -40,6 +41,7 @@ final class Allocation {
         countedBytes = sum(shards, ShardUsage::bytes);
         usedBytes = sum(shards, ShardUsage::storedBytes);
         reservedBytes = sum(shards, ShardUsage::reservedBytes);
+        queuesBytes = sum(shards, shard -> sum(shard.queues(), Debt::bytes));
         limitBytes =
                 volume.limit(
                         usedBytes,
@@ -51,7 +53,7 @@ final class Allocation {
     }
 
     Allocation ignoringFreeSpace() {
-        return new Allocation(volume.with(Allowance.UNLIMITED), shards);
+        return new Allocation(volume.with(Allowance.UNLIMITED).with(Headroom.UNLIMITED), shards);
     }
 
     private void add(Debt debt) {
@@ -102,16 +104,68 @@ final class Allocation {
     }
 
     /**
-     * Returns the outlook of protected queues. They cannot be trimmed later, so they must leave
-     * unused reservations free.
+     * Returns the outlook of protected queues: they grow until the disk or a configured budget is
+     * full.
      */
     Outlook ofProtectedQueues() {
+        Outlook onDisk = ofProtectedQueuesOnDisk();
+        if (!volume.configured()) {
+            return onDisk;
+        }
         long limit =
-                remainder(Math.max(reservedBytes, reservedUsedBytes), sum(droppable, Debt::bytes));
+                ignoringFreeSpace()
+                        .remainder(
+                                Math.max(reservedBytes, reservedUsedBytes),
+                                sum(droppable, Debt::bytes));
+        Outlook inBudget =
+                new Outlook(
+                        protectedBytes,
+                        limit,
+                        Outlook.secondsToFill(limit - protectedBytes, protectedGrowth));
+        return inBudget.fill() > onDisk.fill() ? inBudget : onDisk;
+    }
+
+    /**
+     * Protected queues cannot be trimmed later, so they must leave unused reservations free. The
+     * scale is ten margins, which slows publishers over the last margin.
+     */
+    private Outlook ofProtectedQueuesOnDisk() {
+        long unused =
+                Math.clamp(reservedBytes - reservedUsedBytes, 0, volume.budgetBytes() / 4 * 3);
+        long room = volume.headroom().roomBytes() - unused;
+        long scale = Math.max(1, 10 * volume.headroom().marginBytes());
+        long reclaimable = sum(abandonedQueues(), Debt::bytes);
         return new Outlook(
-                protectedBytes,
-                limit,
-                Outlook.secondsToFill(limit - protectedBytes, protectedGrowth));
+                scale - room,
+                scale,
+                Outlook.secondsToFill(room <= 0 ? 0 : room + reclaimable, protectedGrowth));
+    }
+
+    /**
+     * Returns the whole size to which abandoned queues are trimmed when free space runs out,
+     * whatever their guaranteed shares are.
+     */
+    long abandonedLimit() {
+        List<Debt> abandoned = abandonedQueues();
+        long left = volume.queuesLimit(queuesBytes) - (queuesBytes - sum(abandoned, Debt::bytes));
+        long sharing = sum(abandoned, Debt::count);
+        for (Debt next : abandoned) {
+            if (next.averageBytes() > left / sharing) {
+                return Math.max(0, left / sharing);
+            }
+            left -= next.bytes();
+            sharing -= next.count();
+        }
+        return Long.MAX_VALUE;
+    }
+
+    /** The smallest first. */
+    private List<Debt> abandonedQueues() {
+        return shards.stream()
+                .flatMap(shard -> shard.queues().stream())
+                .filter(queues -> queues.kind() == Kind.QUEUE)
+                .sorted(Comparator.comparingLong(Debt::averageBytes))
+                .toList();
     }
 
     private long droppableLimit() {

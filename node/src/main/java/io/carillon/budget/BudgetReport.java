@@ -41,9 +41,19 @@ public record BudgetReport(Volume volume, List<ShardUsage> shards) {
                         .putNumber(debt.storedBytes());
             }
         }
-        return out.putFlag(volume.allowance().capped())
-                .putNumber(volume.allowance().bytes())
-                .toBytes();
+        out.putFlag(volume.allowance().capped()).putNumber(volume.allowance().bytes());
+        Headroom headroom = volume.headroom();
+        out.putFlag(headroom.queues().capped()).putNumber(headroom.queues().bytes());
+        out.putNumber(headroom.spareBytes()).putNumber(headroom.marginBytes());
+        for (ShardUsage usage : shards) {
+            out.putNumber(usage.queues().size());
+            for (Debt queues : usage.queues()) {
+                out.putNumber(KINDS.indexOf(queues.kind()))
+                        .putNumber(queues.count())
+                        .putNumber(queues.bytes());
+            }
+        }
+        return out.toBytes();
     }
 
     /**
@@ -65,10 +75,33 @@ public record BudgetReport(Volume volume, List<ShardUsage> shards) {
         long ceilingBytes = size(in);
         boolean configured = in.getFlag();
         shards.replaceAll(usage -> completed(usage, in));
-        Allowance allowance =
-                in.atEnd() ? Allowance.UNLIMITED : new Allowance(in.getFlag(), size(in));
+        Allowance allowance = in.atEnd() ? Allowance.UNLIMITED : allowance(in);
+        Headroom headroom = Headroom.UNLIMITED;
+        if (!in.atEnd()) {
+            headroom = new Headroom(allowance(in), size(in), size(in));
+            shards.replaceAll(usage -> withQueues(usage, in));
+        }
         return new BudgetReport(
-                new Volume(budgetBytes, storeBytes, ceilingBytes, configured, allowance), shards);
+                new Volume(budgetBytes, storeBytes, ceilingBytes, configured, allowance, headroom),
+                shards);
+    }
+
+    private static Allowance allowance(FieldReader in) {
+        return new Allowance(in.getFlag(), size(in));
+    }
+
+    private static ShardUsage withQueues(ShardUsage usage, FieldReader in) {
+        List<Debt> queues = new ArrayList<>();
+        for (int left = in.getCount(); left > 0; left--) {
+            queues.add(new Debt(kind(in), 0, in.getInt(1, Integer.MAX_VALUE), size(in), 0));
+        }
+        return new ShardUsage(
+                usage.shard(),
+                usage.peakBytes(),
+                usage.sharesBytes(),
+                usage.reservedBytes(),
+                usage.debts(),
+                queues);
     }
 
     private static List<Debt> debts(FieldReader in) {
@@ -87,7 +120,7 @@ public record BudgetReport(Volume volume, List<ShardUsage> shards) {
         for (Debt debt : usage.debts()) {
             debts.add(
                     new Debt(
-                            KINDS.get(in.getInt(0, KINDS.size() - 1)),
+                            kind(in),
                             in.getLong(),
                             in.getInt(1, Integer.MAX_VALUE),
                             debt.bytes(),
@@ -95,6 +128,10 @@ public record BudgetReport(Volume volume, List<ShardUsage> shards) {
                             size(in)));
         }
         return new ShardUsage(usage.shard(), usage.peakBytes(), sharesBytes, reservedBytes, debts);
+    }
+
+    private static Kind kind(FieldReader in) {
+        return KINDS.get(in.getInt(0, KINDS.size() - 1));
     }
 
     private static long size(FieldReader in) {

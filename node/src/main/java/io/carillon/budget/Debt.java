@@ -12,6 +12,7 @@ public record Debt(
     /** Sent by position, so only append. */
     public enum Kind {
         QUEUE,
+        /** A queue that is never cut back: its class is protected, or its consumer is working. */
         PROTECTED_QUEUE,
         STREAM,
         RESERVED_STREAM

@@ -100,9 +100,39 @@ public final class DiskBudget {
                 local(each -> each.sharesBytes));
     }
 
+    /** Like {@link #sample}, for the whole sizes of the large queues. */
+    public FreeSpaceLimit.Sample sampleQueues(FreeSpaceLimit.Sample measured) {
+        return new FreeSpaceLimit.Sample(
+                measured.spareBytes(),
+                measured.storeBytes(),
+                measured.pinnedBytes(),
+                local(each -> each.queuesBytes),
+                0);
+    }
+
+    /** Whether a quorum of the shard's replicas has free space beyond its margin. */
+    public boolean hasHeadroom(int shard) {
+        Volume own = volume;
+        int lacking = own != null && own.headroom().roomBytes() <= 0 ? 1 : 0;
+        for (Node node : others) {
+            if (node.report().volume().headroom().roomBytes() <= 0 && node.replicas().test(shard)) {
+                lacking++;
+            }
+        }
+        return lacking == 0 || lacking <= ShardBudget.minority(replicaCount.applyAsInt(shard));
+    }
+
     /** Returns the most bytes that may be borrowed on this node's volume. */
     public long limitBytes() {
         return local(Allocation::countedLimitBytes);
+    }
+
+    /**
+     * The same for protected queues, which only a configured budget limits before the disk is full.
+     */
+    public long protectedLimitBytes() {
+        Volume own = volume;
+        return own == null || own.configured() ? limitBytes() : Long.MAX_VALUE / 2;
     }
 
     public long reservedBytes() {

@@ -23,6 +23,9 @@ public final class FreeSpaceLimit {
      */
     private static final int PINNED_DIVISOR = 16;
 
+    /** The part of the low free space that even data which cannot be trimmed leaves unused. */
+    private static final int MARGIN_DIVISOR = 16;
+
     private Sample last;
     private Allowance allowance = Allowance.UNLIMITED;
 
@@ -107,6 +110,11 @@ public final class FreeSpaceLimit {
         return allowance;
     }
 
+    /** Returns the free space at which protected queues and retained messages stop growing. */
+    public long marginBytes() {
+        return Math.clamp(last.spareBytes() + grownBytes, 0, last.lowBytes()) / MARGIN_DIVISOR;
+    }
+
     private void track(Sample now) {
         long shrunk = Math.max(0, last.storeBytes() - now.storeBytes());
         borrowedBytes = Math.max(now.borrowedBytes(), borrowedBytes - shrunk);
@@ -125,11 +133,17 @@ public final class FreeSpaceLimit {
     /** Lowers the limit enough to accept messages again, unless even that would not help. */
     private long limitInLastingShortage(Sample now, long millis) {
         long shortBytes = Math.clamp(now.spaceBytes() / 4, 0, WORKING_BYTES);
-        shortMillis = now.spareBytes() < shortBytes ? shortMillis + millis : 0;
+        long slowedBytes = 2 * marginBytes();
+        shortMillis =
+                now.spareBytes() < Math.max(shortBytes, slowedBytes) ? shortMillis + millis : 0;
         if (shortMillis < LASTING_MILLIS) {
             return Long.MAX_VALUE;
         }
         shortMillis = 0;
+        if (now.spareBytes() >= shortBytes) { // only the margin is used up
+            borrowedBytes = Math.max(0, borrowedBytes - (2 * slowedBytes - now.spareBytes()));
+            return borrowedBytes;
+        }
         long missing = 2 * shortBytes - now.spareBytes();
         long kept = Math.min(borrowedBytes, now.unpinnedLoanBytes()) - missing;
         if (kept <= now.pinnedBytes() / PINNED_DIVISOR || now.borrowedBytes() < missing) {

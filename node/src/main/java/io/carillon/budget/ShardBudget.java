@@ -38,6 +38,11 @@ public final class ShardBudget {
         return decide(Allocation::ofProtectedQueues);
     }
 
+    /** Returns the whole size on disk that an abandoned queue may keep. */
+    public long abandonedLimit() {
+        return decide(volume -> new Outlook(1, volume.abandonedLimit(), 0)).limitBytes();
+    }
+
     public Outlook ofStream(long key) {
         if (volumes.stream().noneMatch(Allocation::isExceeded)) {
             return Outlook.SAFE;
@@ -46,12 +51,17 @@ public final class ShardBudget {
         return decide(volume -> volume.ofStream(key, total));
     }
 
+    /** How many replicas may lack space while a quorum has it. */
+    static int minority(int replicas) {
+        return Math.max(0, replicas - 1) / 2;
+    }
+
     private Outlook decide(Function<Allocation, Outlook> outlook) {
         Outlook ofQuorum =
                 volumes.stream()
                         .map(outlook)
                         .sorted(BY_FILL.reversed())
-                        .skip(Math.max(0, replicas - 1) / 2)
+                        .skip(minority(replicas))
                         .findFirst()
                         .orElse(Outlook.SAFE);
         return configured.stream()

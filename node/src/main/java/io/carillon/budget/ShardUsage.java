@@ -8,9 +8,19 @@ import java.util.List;
  * @param peakBytes the highest sum of its debts in the last minute or two
  * @param sharesBytes the stored size of the guaranteed shares of the queues that borrow
  * @param reservedBytes the shard's part of the streams' reservations, used or not
+ * @param queues the whole sizes on disk of the large queues, whether they borrow or not
  */
 public record ShardUsage(
-        int shard, long peakBytes, long sharesBytes, long reservedBytes, List<Debt> debts) {
+        int shard,
+        long peakBytes,
+        long sharesBytes,
+        long reservedBytes,
+        List<Debt> debts,
+        List<Debt> queues) {
+    ShardUsage(int shard, long peakBytes, long sharesBytes, long reservedBytes, List<Debt> debts) {
+        this(shard, peakBytes, sharesBytes, reservedBytes, debts, List.of());
+    }
+
     public long bytes() {
         return debts.stream().mapToLong(Debt::bytes).sum();
     }

@@ -2,7 +2,7 @@ package io.carillon.budget;
 
 /**
  * The disk of one node, and how much of it borrowers may use: the streams, and the queues beyond
- * their guaranteed share. Only its {@link Allowance} depends on free space.
+ * their guaranteed share. Only its {@link Allowance} and {@link Headroom} depend on free space.
  *
  * @param budgetBytes what borrowers may use of it
  * @param storeBytes the size of the store's files
@@ -14,7 +14,8 @@ public record Volume(
         long storeBytes,
         long ceilingBytes,
         boolean configured,
-        Allowance allowance) {
+        Allowance allowance,
+        Headroom headroom) {
     /** The configured budget that stands for half of the volume. */
     public static final long AUTO = -1;
 
@@ -29,11 +30,26 @@ public record Volume(
                         ? usable / 5 * 3
                         : usable - Math.min(usable / 4, HEADROOM_BYTES_MAX);
         long budget = Math.min(configured == AUTO ? totalBytes / 2 : configured, ceiling);
-        return new Volume(budget, storeBytes, ceiling, budget == configured, Allowance.UNLIMITED);
+        return new Volume(
+                budget,
+                storeBytes,
+                ceiling,
+                budget == configured,
+                Allowance.UNLIMITED,
+                Headroom.UNLIMITED);
     }
 
     public Volume with(Allowance other) {
-        return new Volume(budgetBytes, storeBytes, ceilingBytes, configured, other);
+        return new Volume(budgetBytes, storeBytes, ceilingBytes, configured, other, headroom);
+    }
+
+    public Volume with(Headroom other) {
+        return new Volume(budgetBytes, storeBytes, ceilingBytes, configured, allowance, other);
+    }
+
+    /** Returns how much the large queues may hold, including their guaranteed shares. */
+    long queuesLimit(long queuesBytes) {
+        return stretched(headroom.queues().limit(queuesBytes), queuesBytes);
     }
 
     /**

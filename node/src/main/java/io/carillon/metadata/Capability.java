@@ -124,6 +124,10 @@ public enum Capability {
 
     /** An older leader would route a retransmitted QoS 2 message under another source. */
     PUBLISH_SERIES(FeatureLevel.V7),
+    /**
+     * A queue's progress row has its consumer's last activity, which older releases would misread.
+     */
+    CONSUMER_ACTIVITY(FeatureLevel.V7),
     ;
 
     private final int level;

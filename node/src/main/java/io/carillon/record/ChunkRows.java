@@ -205,11 +205,14 @@ public final class ChunkRows {
         row.putNumber(state.head());
         put(row, state.doneBeyond());
         put(row, state.released());
-        if (state.withheld() != null || state.expiry() != null) {
+        if (state.withheld() != null || state.expiry() != null || state.activeMinute() != 0) {
             Objects.requireNonNullElse(state.withheld(), WithheldState.NONE).putTo(row);
         }
         if (state.expiry() != null) {
             state.expiry().putTo(row);
+        }
+        if (state.activeMinute() != 0) {
+            row.putNumber(state.activeMinute());
         }
         return row.toBytes();
     }
@@ -223,12 +226,23 @@ public final class ChunkRows {
 
     public static QueueState decodeState(byte[] value) {
         FieldReader row = RowFormat.open(value);
+        long head = row.getNumber(0, Long.MAX_VALUE);
+        long[] doneBeyond = ranges(row);
+        long[] released = ranges(row);
+        WithheldState withheld = row.atEnd() ? null : WithheldState.from(row);
+        // A single number is the time of activity. Otherwise an expiry mark comes first.
+        long next = row.atEnd() ? 0 : row.getNumber(0, Long.MAX_VALUE);
+        if (row.atEnd()) {
+            return new QueueState(head, doneBeyond, released, withheld, null, next);
+        }
+        ExpiryMark expiry = ExpiryMark.from(next, row);
         return new QueueState(
-                row.getNumber(0, Long.MAX_VALUE),
-                ranges(row),
-                ranges(row),
-                row.atEnd() ? null : WithheldState.from(row),
-                row.atEnd() ? null : ExpiryMark.from(row));
+                head,
+                doneBeyond,
+                released,
+                withheld,
+                expiry,
+                row.atEnd() ? 0 : row.getNumber(0, Long.MAX_VALUE));
     }
 
     /** Ascending, disjoint ranges, as pairs of queue positions. */

@@ -85,9 +85,10 @@ public record ExpiryMark(long firstSeq, long firstMillis, long latestMillis, Uno
         row.putNumber(unordered.scanSeq).putNumber(unordered.scanMillis);
     }
 
-    static ExpiryMark from(FieldReader row) {
+    /** Reads the fields after the first. */
+    static ExpiryMark from(long firstSeq, FieldReader row) {
         return new ExpiryMark(
-                position(row),
+                firstSeq,
                 row.getNumber(),
                 row.getNumber(),
                 new Unordered(position(row), row.getNumber(), position(row), row.getNumber()));

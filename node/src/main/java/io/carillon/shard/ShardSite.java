@@ -15,6 +15,7 @@ import io.carillon.shard.api.ShardMetrics;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.retained.store.RetainedMessages;
+import io.carillon.shard.state.ConsumerActivity;
 import io.carillon.shard.state.Loans;
 import io.carillon.shard.state.RecentReplays;
 import io.carillon.shard.state.ReviewRequests;
@@ -96,6 +97,8 @@ record ShardSite(
                         epoch,
                         settings.isClustered(),
                         metrics.commits);
+        StoredQueues queues =
+                new StoredQueues(number, store, journal, settings.memoryShare(), metrics.queues);
         return new ShardContext(
                 number,
                 deliveryLoop,
@@ -104,8 +107,14 @@ record ShardSite(
                 clock,
                 journal,
                 store,
-                new StoredQueues(number, store, journal, settings.memoryShare(), metrics.queues),
-                new Loans(number, store, journal, settings, diskSpace.budget()),
+                queues,
+                new Loans(
+                        number,
+                        store,
+                        journal,
+                        settings,
+                        diskSpace.budget(),
+                        new ConsumerActivity(queues, clock, settings)),
                 new RetainedMessages(number, store, journal::flush, settings.memoryBytesMax()),
                 trie,
                 routeAnnouncer,

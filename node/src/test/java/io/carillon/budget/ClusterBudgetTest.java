@@ -80,10 +80,58 @@ class ClusterBudgetTest {
     }
 
     @Test
-    void aReportWithoutAnAllowanceSetsNoCap() {
-        byte[] report = new BudgetReport(auto(50).with(new Allowance(true, 1)), List.of()).encode();
+    void theShorterReportsOfEarlierReleasesSetNoCap() {
+        Volume capped = auto(50).with(new Allowance(true, 1));
+        byte[] report =
+                new BudgetReport(capped.with(new Headroom(new Allowance(true, 1), 2, 3)), List.of())
+                        .encode();
         assertEquals(
-                auto(50), BudgetReport.decode(Arrays.copyOf(report, report.length - 2)).volume());
+                capped, BudgetReport.decode(Arrays.copyOf(report, report.length - 4)).volume());
+        assertEquals(
+                auto(50), BudgetReport.decode(Arrays.copyOf(report, report.length - 6)).volume());
+    }
+
+    private static Volume withSpare(long spareBytes) {
+        return auto(1_000).with(new Headroom(Allowance.UNLIMITED, spareBytes, 100));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5000, 5000, -3.9", "0, 5000, -3.9", "0, 150, 0.95", "0, 100, 1"})
+    void protectedQueuesGrowUntilAQuorumReachesItsMargin(long first, long second, double fill) {
+        ShardBudget limits =
+                limits(
+                        usage(0, debt(Kind.PROTECTED_QUEUE, 9_000)),
+                        node(withSpare(first)),
+                        node(withSpare(second)));
+        assertEquals(fill, limits.ofProtectedQueues().fill(), 0.001);
+        assertEquals(fill < 1, budget.hasHeadroom(0));
+    }
+
+    @Test
+    void theTimeLeftIncludesWhatAbandonedQueuesGiveUp() {
+        ShardUsage abandoned =
+                new ShardUsage(1, 0, 0, 0, List.of(), List.of(debt(Kind.QUEUE, 500)));
+        ShardBudget limits =
+                limits(
+                        usage(0, debt(Kind.PROTECTED_QUEUE, 1)),
+                        node(withSpare(1_100), abandoned),
+                        node(withSpare(1_100)));
+        assertEquals(150, limits.ofProtectedQueues().secondsLeft());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, " + Long.MAX_VALUE, "300, 500", "700, 100", "850, 50", "2000, 0"})
+    void abandonedQueuesGetWhatProtectedOnesLeave(long protectedBytes, long limit) {
+        Volume tight = auto(1_000).with(new Headroom(new Allowance(true, 1_000), 500, 100));
+        List<Debt> queues =
+                List.of(
+                        debt(Kind.PROTECTED_QUEUE, protectedBytes),
+                        new Debt(Kind.QUEUE, 0, 2, 200, 0),
+                        QUEUE);
+        DiskBudget.Node leader = node(tight, new ShardUsage(1, 0, 0, 0, List.of(), queues));
+        ShardUsage own = new ShardUsage(0, 0, 0, 0, List.of());
+        assertEquals(limit, limits(own, leader, node(tight)).abandonedLimit());
+        assertEquals(Long.MAX_VALUE, limits(own, leader, node(auto(1_000))).abandonedLimit());
     }
 
     @Test
@@ -120,7 +168,8 @@ class ClusterBudgetTest {
 
     @Test
     void anUnusedReservationLimitsOnlyProtectedQueues() {
-        DiskBudget.Node reserving = node(auto(1_000), new ShardUsage(1, 0, 0, 600, List.of()));
+        DiskBudget.Node reserving =
+                node(Volume.of(1_000, 9_000, 0, 1 << 20), new ShardUsage(1, 0, 0, 600, List.of()));
         assertEquals(1_000, queueLimit(reserving));
         assertEquals(
                 400,

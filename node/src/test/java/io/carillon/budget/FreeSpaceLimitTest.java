@@ -160,6 +160,18 @@ class FreeSpaceLimitTest {
     }
 
     @Test
+    void otherRowsThatUseUpTheMarginDisplaceBorrowers() {
+        while (spare() << 20 > limit.marginBytes()) {
+            otherRows += 50;
+            pass(1, 0);
+        }
+        assertEquals(512L << 20, limit.marginBytes());
+        assertEquals(0, lost);
+        pass(3_000, 0);
+        assertEquals(2_000, (double) spare(), 100);
+    }
+
+    @Test
     void aSmallStreamDoesNotPayForOtherRows() {
         borrowed = 10;
         limit = new FreeSpaceLimit(sample());

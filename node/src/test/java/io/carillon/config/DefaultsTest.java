@@ -150,8 +150,8 @@ final class DefaultsTest {
             mqtt.receiveMax 256
             mqtt.rejectControlCharacters false
             mqtt.retained.enabled true
-            mqtt.retained.maxBytes 1073741824
-            mqtt.retained.maxMessages 1000000
+            mqtt.retained.maxBytes 1125899906842624
+            mqtt.retained.maxMessages 1000000000
             mqtt.sessionExpiryMax 4294967295000
             mqtt.sessions.maxBytes 8589934592
             mqtt.sessions.maxBytesPerUser 0

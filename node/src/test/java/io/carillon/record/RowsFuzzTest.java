@@ -154,7 +154,8 @@ class RowsFuzzTest {
                                                 new long[0],
                                                 new long[0],
                                                 new WithheldState(2, 40, 3, 8, 1, Map.of(3L, 4)),
-                                                ExpiryMark.of(5, 9_000).plus(9, 1)))),
+                                                ExpiryMark.of(5, 9_000).plus(9, 1),
+                                                29_000_000))),
                         seed(
                                 QUEUE,
                                 ChunkRows.encode(

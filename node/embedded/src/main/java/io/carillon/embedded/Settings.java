@@ -22,6 +22,9 @@ final class Settings {
                     "node.eventLoops=2",
                     // Fits the usual open-file limits, which avoids a warning at each start.
                     "mqtt.maxConnections=5000",
+                    // There is no disk whose free space would limit them.
+                    "mqtt.retained.maxMessages=1000000",
+                    "mqtt.retained.maxBytes=1GiB",
                     // A breakpoint is not overload, and the heap belongs to the application.
                     "mqtt.overload.loopDelay=off",
                     "mqtt.overload.heapPercent=off");

@@ -126,6 +126,14 @@ final class QueueWalk {
                     "Make sure that the client consumes messages, or raise the limits of its class or storage.queueBudget");
             return false;
         }
+        if (session.limits().overflow().borrows()) {
+            steps.stops(
+                    QUEUE,
+                    full
+                            + " and cannot borrow disk space: publishes are rejected if the client has acknowledged a message in the last three days, and dropped otherwise",
+                    "Make sure that the client consumes messages, delete its session, or add disk space");
+            return false;
+        }
         if (session.limits().dropOldest()) {
             steps.changes(
                     QUEUE, full + ": its oldest messages are dropped for new ones", RAISE_QUEUE);
@@ -146,7 +154,7 @@ final class QueueWalk {
                                     gap.messages(),
                                     Instant.ofEpochMilli(gap.firstMillis()),
                                     Instant.ofEpochMilli(gap.lastMillis())),
-                    "Add disk space, raise storage.queueBudget, or protect the queue with classes.NAME.whenFull: slow");
+                    "The client had acknowledged nothing for three days. Add disk space, raise storage.queueBudget, or protect the queue with classes.NAME.whenFull: slow");
         }
     }
 

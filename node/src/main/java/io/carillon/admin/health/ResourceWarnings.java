@@ -105,10 +105,10 @@ final class ResourceWarnings {
                                 "CarillonQueueBudgetRunsOut",
                                 metric("carillon_queue_budget_left_seconds", "client")
                                         .below(12 * 3_600),
-                                "The queue of {subject} exhausts its disk budget within 12 hours.",
-                                "Bring the consumer back, delete its session, or raise storage.queueBudget.")
+                                "The queue of {subject} runs out of disk space within 12 hours.",
+                                "Bring the consumer back, delete its session (carillonctl session delete), or enlarge the disk and any configured storage.queueBudget.")
                         .effect(
-                                "It then loses its oldest messages or, if it is protected, rejects publishes.")
+                                "Its publishers are then rejected. An abandoned queue loses its oldest messages instead.")
                         .about("client"),
                 warning(
                                 "CarillonStreamCutBack",

@@ -375,18 +375,20 @@ public final class MqttKeys {
                     "Support retained messages; if false, CONNACK reports that and retained publishes are rejected");
 
     public static final Key<Integer> RETAINED_MAX_MESSAGES =
-            KEYS.clusterWide(
-                    "mqtt.retained.maxMessages",
-                    Types.integer(0, 1_000_000_000),
-                    "1000000",
-                    "Maximum retained messages; at the limit new topics are rejected, but existing ones can be updated");
+            KEYS.adaptive(
+                    KEYS.clusterWide(
+                            "mqtt.retained.maxMessages",
+                            Types.integer(0, 1_000_000_000),
+                            "1000000000",
+                            "Maximum retained messages; at the limit new topics are not retained, but existing ones can be updated. With auto, free disk space is the limit"));
 
     public static final Key<Long> RETAINED_MAX_BYTES =
-            KEYS.clusterWide(
-                    "mqtt.retained.maxBytes",
-                    Units.bytes("0", "1024TiB"),
-                    "1GiB",
-                    "Maximum total size of retained messages on disk");
+            KEYS.adaptive(
+                    KEYS.clusterWide(
+                            "mqtt.retained.maxBytes",
+                            Units.bytes("0", "1024TiB"),
+                            "1024TiB",
+                            "Maximum total size of retained messages. With auto, free disk space is the limit"));
 
     public static final Key<Boolean> SPARKPLUG_AWARE =
             KEYS.clusterWide(

@@ -48,7 +48,7 @@ public final class StorageKeys {
                     "storage.queueBudget",
                     Units.orWord("auto", Volume.AUTO, Units.bytes("0", "1024TiB")),
                     "auto",
-                    "Disk space for streams, and for what queues without a configured limit borrow; auto is half of the volume. In a cluster, the smallest configured size decides");
+                    "Disk space for streams, and for what queues without a configured limit borrow; auto is half of the volume, which the queues of working consumers may exceed. In a cluster, the smallest configured size decides");
 
     public static final Key<Path> BACKUP_DIR =
             KEYS.optional(

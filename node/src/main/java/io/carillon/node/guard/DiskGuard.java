@@ -1,6 +1,8 @@
 package io.carillon.node.guard;
 
+import io.carillon.budget.Allowance;
 import io.carillon.budget.FreeSpaceLimit;
+import io.carillon.budget.Headroom;
 import io.carillon.budget.Volume;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.node.StorageKeys;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +43,10 @@ public final class DiskGuard implements AutoCloseable {
     private final long freeBytesMin;
     private final boolean freeMinGiven;
     private final FreeSpaceLimit limit;
+
+    /** The same for whole queues, whose guaranteed shares the first limit leaves alone. */
+    private final FreeSpaceLimit queuesLimit;
+
     private final long totalBytes;
     private final long budgetBytes;
     private final Store store;
@@ -51,6 +58,7 @@ public final class DiskGuard implements AutoCloseable {
     private final ScheduledExecutorService timer;
 
     private boolean low;
+    private @Nullable Volume volume;
 
     private DiskGuard(
             CarillonConfig config,
@@ -69,7 +77,9 @@ public final class DiskGuard implements AutoCloseable {
         this.totalBytes = disk.totalBytes();
         this.shards = shards;
         this.readiness = readiness;
-        this.limit = new FreeSpaceLimit(sample());
+        FreeSpaceLimit.Sample first = sample();
+        this.limit = new FreeSpaceLimit(first);
+        this.queuesLimit = new FreeSpaceLimit(first);
         deleteCapacityFile();
         measureBudget(); // before the first message arrives
         this.timer = environment.startTimer("disk-guard");
@@ -152,14 +162,26 @@ public final class DiskGuard implements AutoCloseable {
     private void measureBudget() {
         try {
             FreeSpaceLimit.Sample now = sample();
-            Volume volume =
-                    Volume.of(budgetBytes, disk.totalBytes(), freeBytesMin, now.storeBytes());
-            shards.diskSpace().budget().setVolume(volume.with(limit.update(now, INTERVAL_MILLIS)));
+            Allowance queues =
+                    queuesLimit.update(
+                            shards.diskSpace().budget().sampleQueues(now), INTERVAL_MILLIS);
+            report(
+                    Volume.of(budgetBytes, disk.totalBytes(), freeBytesMin, now.storeBytes())
+                            .with(limit.update(now, INTERVAL_MILLIS)),
+                    queues,
+                    now.spareBytes());
         } catch (IOException | StorageException e) {
             LOG.warn(
                     "cannot measure the store, so the disk budget stays as it is: {}",
                     e.toString());
         }
+    }
+
+    private void report(Volume measured, Allowance queues, long spareBytes) {
+        volume =
+                measured.with(
+                        new Headroom(queues, Math.max(0, spareBytes), queuesLimit.marginBytes()));
+        shards.diskSpace().budget().setVolume(volume);
     }
 
     private void check() {
@@ -182,6 +204,12 @@ public final class DiskGuard implements AutoCloseable {
                             () -> {
                                 long now = freeBytes();
                                 update(now);
+                                if (volume != null) {
+                                    report(
+                                            volume,
+                                            volume.headroom().queues(),
+                                            now - freeBytesMin());
+                                }
                                 watchClosely(now, times - 1);
                             },
                             NEAR_INTERVAL_MILLIS,

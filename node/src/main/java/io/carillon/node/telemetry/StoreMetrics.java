@@ -27,19 +27,19 @@ public final class StoreMetrics {
 
     private StoreMetrics() {}
 
-    /** The queues above their guaranteed share that each shard would trim first. */
+    /** Each shard's largest queues above their guaranteed share. */
     public static MetricTable borrowers(Supplier<Map<String, DiskBudget.Borrower>> borrowers) {
         return new MeterTable<>("client", borrowers)
                 .namingClients()
                 .with(
                         Metric.Kind.GAUGE,
                         "queue.borrowed.bytes",
-                        "What a queue holds beyond its guaranteed share; for the 8 largest borrowers of each shard",
+                        "What a queue holds beyond its guaranteed share; for the 8 largest working and abandoned borrowers of each shard",
                         DiskBudget.Borrower::bytes)
                 .with(
                         Metric.Kind.GAUGE,
                         "queue.budget.left.seconds",
-                        "Time until that queue is cut back, or rejects publishes if it is protected; at most a year",
+                        "Time until that queue rejects publishes, or is cut back if it is abandoned; at most a year",
                         DiskBudget.Borrower::secondsLeft);
     }
 

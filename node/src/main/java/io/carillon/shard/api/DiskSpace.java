@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 public final class DiskSpace {
     private static final String SHORTAGE = " has less free space than storage.diskFreeMin";
 
+    private static final String EXHAUSTED = ", because the broker is out of disk space for it";
+
     private final DiskBudget budget = new DiskBudget();
     private volatile boolean hasRoom = true;
     private volatile Peers peers = Peers.NONE;
@@ -64,9 +66,14 @@ public final class DiskSpace {
         return disk == null ? null : Reason.DISK_FULL.because(disk);
     }
 
+    /** Completes the cause of a rejection that precedes a full disk, such as "a queue is full". */
+    public static String exhausted(String what) {
+        return what + EXHAUSTED;
+    }
+
     /** Recognizes a {@link #rejection} of which only the reason string is left. */
     public static boolean isShortage(@Nullable String cause) {
-        return cause != null && cause.endsWith(SHORTAGE);
+        return cause != null && (cause.endsWith(SHORTAGE) || cause.endsWith(EXHAUSTED));
     }
 
     /** Names this disk if it is full, or those that block a shard; otherwise null. */

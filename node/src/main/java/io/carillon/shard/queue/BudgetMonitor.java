@@ -9,6 +9,7 @@ import io.carillon.budget.ShardUsage;
 import io.carillon.record.EvictedRow;
 import io.carillon.session.DropRecord;
 import io.carillon.session.DurableSession;
+import io.carillon.session.QueueLimits;
 import io.carillon.shard.evict.EvictedSessions;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.Loan;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /**
  * Reports what a shard's queues have borrowed from the disk budget, and trims those that exceed it.
@@ -85,6 +87,7 @@ public final class BudgetMonitor {
     /** Withdraws this shard's loans from the budget when the leadership ends. */
     public void forget() {
         budget.remove(shard.number());
+        shard.loans().setProtectedFill(0);
     }
 
     private void round() {
@@ -94,7 +97,8 @@ public final class BudgetMonitor {
         }
         measure();
         List<Sample> line = sample();
-        List<Debt> debts = debts(line);
+        List<Loan> all = List.copyOf(shard.loans().all());
+        List<Debt> debts = group(line.stream().map(Sample::debt).toList());
         debts.addAll(history.debts());
         ShardUsage usage =
                 new ShardUsage(
@@ -108,11 +112,13 @@ public final class BudgetMonitor {
                                                         .stored(each.loan().shareBytes()))
                                 .sum(),
                         history.reservedBytes(),
-                        debts);
+                        debts,
+                        wholeSizes(all));
         ShardBudget limits = budget.update(usage);
-        apply(line, limits);
+        show(line, limits);
+        trim(all, line, limits);
         history.cutBack(limits);
-        if (usage.peakBytes() + usage.reservedBytes() == 0) {
+        if (usage.peakBytes() + usage.reservedBytes() == 0 && all.isEmpty()) {
             forget();
         }
         tick();
@@ -138,6 +144,8 @@ public final class BudgetMonitor {
                 loan.cancel();
             } else if (mayRead || session.outbox().isLoaded()) {
                 loan.observe(session.outbox());
+                loan.setProtected(
+                        shard.loans().isProtected(session.row(), session.outbox().limits()));
             }
         }
         nextRead = nextRead + READS_PER_ROUND < index ? nextRead + READS_PER_ROUND : 0;
@@ -167,9 +175,7 @@ public final class BudgetMonitor {
         for (Loan loan : loans) {
             Footprint part = blocks.times((double) loan.sharedBytesMax() / Math.max(1, shared));
             loan.density.update(
-                    part.plus(Objects.requireNonNull(loan.rows)),
-                    loan.bytes() + loan.shareBytes(),
-                    shard.now());
+                    part.plus(Objects.requireNonNull(loan.rows)), loan.totalBytes(), shard.now());
         }
     }
 
@@ -178,17 +184,18 @@ public final class BudgetMonitor {
         if (row == null || row.session().session() != loan.session) {
             loan.cancel();
         } else {
-            loan.resize(
-                    row.messages(),
-                    row.bytes(),
-                    shard.settings().queue(loan.clientId).of(row.session().principal()));
+            QueueLimits limits =
+                    shard.settings().queue(loan.clientId).of(row.session().principal());
+            loan.resize(row.messages(), row.bytes(), limits);
+            loan.setProtected(shard.loans().isProtected(row.session(), limits));
         }
     }
 
-    /** Samples the loans, largest first and protected queues last. */
+    /** Samples the queues that borrow, largest first and protected queues last. */
     private List<Sample> sample() {
         long millis = Math.max(0, shard.now() - sampledMillis);
         return shard.loans().all().stream()
+                .filter(loan -> loan.bytes() > 0)
                 .sorted(
                         Comparator.comparing(Loan::isProtected)
                                 .thenComparingLong(loan -> -loan.storedBytes()))
@@ -196,13 +203,23 @@ public final class BudgetMonitor {
                 .toList();
     }
 
-    private static List<Debt> debts(List<Sample> line) {
+    private static List<Debt> wholeSizes(List<Loan> loans) {
+        return group(
+                loans.stream()
+                        .map(Loan::whole)
+                        .sorted(
+                                Comparator.comparing(Debt::kind)
+                                        .thenComparingLong(debt -> -debt.bytes()))
+                        .toList());
+    }
+
+    private static List<Debt> group(List<Debt> line) {
         List<Debt> debts = new ArrayList<>();
-        for (Sample next : line) {
+        for (Debt next : line) {
             boolean joins =
                     debts.size() > FIRST_IN_LINE
-                            && isAlike(debts.getLast().onDisk(), next.debt().onDisk());
-            debts.add(joins ? debts.removeLast().plus(next.debt()) : next.debt());
+                            && isAlike(debts.getLast().onDisk(), next.onDisk());
+            debts.add(joins ? debts.removeLast().plus(next) : next);
         }
         return debts;
     }
@@ -212,21 +229,31 @@ public final class BudgetMonitor {
                 && group.averageBytes() - next.bytes() <= group.averageBytes() / 16;
     }
 
-    private void apply(List<Sample> line, ShardBudget limits) {
+    /** Publishes the outlook of the largest abandoned and the largest protected borrowers. */
+    private void show(List<Sample> line, ShardBudget limits) {
         Outlook ofProtected = limits.ofProtectedQueues();
+        shard.loans().setProtectedFill(ofProtected.fill());
         Map<String, DiskBudget.Borrower> shown = new HashMap<>();
-        for (Sample each : line.subList(0, Math.min(FIRST_IN_LINE, line.size()))) {
-            Outlook outlook = each.loan().isProtected() ? ofProtected : limits.ofQueue(each.debt());
-            shown.put(
-                    DropRecord.shortened(each.loan().clientId),
-                    new DiskBudget.Borrower(each.debt().bytes(), outlook.secondsLeft()));
+        for (List<Sample> kind :
+                line.stream()
+                        .collect(Collectors.partitioningBy(each -> each.loan().isProtected()))
+                        .values()) {
+            for (Sample each : kind.subList(0, Math.min(FIRST_IN_LINE, kind.size()))) {
+                Outlook outlook =
+                        each.loan().isProtected() ? ofProtected : limits.ofQueue(each.debt());
+                shown.put(
+                        DropRecord.shortened(each.loan().clientId),
+                        new DiskBudget.Borrower(each.debt().bytes(), outlook.secondsLeft()));
+            }
         }
         budget.show(shard.number(), shown);
-        List<Loan> droppable =
-                line.stream().map(Sample::loan).filter(loan -> !loan.isProtected()).toList();
-        shard.loans().setProtectedFill(droppable.size() < line.size() ? ofProtected.fill() : 0);
+    }
+
+    private void trim(List<Loan> all, List<Sample> line, ShardBudget limits) {
+        boolean borrowed = !line.isEmpty() && !line.getFirst().loan().isProtected();
         cutBack.start(
-                droppable,
-                droppable.isEmpty() ? 0 : limits.ofQueue(line.getFirst().debt()).limitBytes());
+                all,
+                borrowed ? limits.ofQueue(line.getFirst().debt()).limitBytes() : Long.MAX_VALUE,
+                limits.abandonedLimit());
     }
 }

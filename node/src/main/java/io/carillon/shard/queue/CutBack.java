@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Trims the queues that exceed the disk budget. In slices, it drops unreadable messages, and then
- * the oldest unsent ones down to the guaranteed share.
+ * Trims the abandoned queues that exceed the disk budget. In slices, it drops unreadable messages,
+ * and then the oldest unsent ones. It goes below the guaranteed share only when free space runs
+ * out.
  */
 final class CutBack implements NamedTask {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
@@ -39,7 +40,20 @@ final class CutBack implements NamedTask {
     private boolean scheduled;
     private long loggedMillis;
 
-    private record Cut(Loan loan, long targetBytes) {}
+    /** The counted bytes that a queue may keep beyond its share, and in total. */
+    private record Cut(Loan loan, long borrowedBytes, long totalBytes) {
+        boolean exceedsBudget() {
+            return loan.bytes() > borrowedBytes && loan.isReducible();
+        }
+
+        boolean exceedsTotal() {
+            return loan.totalBytes() > Math.max(totalBytes, Loan.SMALL_BYTES);
+        }
+
+        boolean isPending() {
+            return exceedsBudget() || exceedsTotal();
+        }
+    }
 
     CutBack(ShardContext shard, EvictedSessions evicted, SendScheduler scheduler) {
         this.shard = shard;
@@ -47,12 +61,21 @@ final class CutBack implements NamedTask {
         this.scheduler = scheduler;
     }
 
-    /** Starts to trim these queues to a size on disk, and replaces any pending trimming. */
-    void start(List<Loan> loans, long limitBytes) {
+    /** Starts to trim these queues to sizes on disk, and replaces any pending trimming. */
+    void start(List<Loan> loans, long borrowedBytes, long totalBytes) {
         cuts.clear();
         for (Loan loan : loans) {
-            if (loan.storedBytes() > limitBytes && loan.isReducible()) {
-                cuts.add(new Cut(loan, loan.density.counted(limitBytes)));
+            if (!loan.isProtected()
+                    && (loan.storedBytes() > borrowedBytes
+                            || loan.storedTotalBytes() > totalBytes)) {
+                Cut cut =
+                        new Cut(
+                                loan,
+                                loan.density.counted(borrowedBytes),
+                                loan.density.counted(totalBytes));
+                if (cut.isPending()) {
+                    cuts.add(cut);
+                }
             }
         }
         schedule(0);
@@ -90,7 +113,7 @@ final class CutBack implements NamedTask {
     private void advance(Cut cut, DurableSubscriber queue) {
         Loan loan = cut.loan();
         Outbox outbox = queue.session().outbox();
-        if (queue.session().row().session() != loan.session || queue.isProtected()) {
+        if (queue.session().row().session() != loan.session || shard.loans().isLossless(queue)) {
             return;
         }
         loan.observe(outbox);
@@ -104,10 +127,10 @@ final class CutBack implements NamedTask {
         ClientEffects effects = new ClientEffects(shard, queue.client());
         int dropped = 0;
         for (Queued entry : oldest(loan.session, outbox)) {
-            if (loan.bytes() <= cut.targetBytes()) {
+            if (!cut.isPending()) {
                 break;
             }
-            if (!keepsShareWithout(outbox, entry)) {
+            if (!cut.exceedsTotal() && !keepsShareWithout(outbox, entry)) {
                 loan.markIrreducible();
                 break;
             }
@@ -122,7 +145,7 @@ final class CutBack implements NamedTask {
             shard.loans().saveGap(loan.session, gap.plus(dropped, shard.now()));
             shard.metrics().queueFull.add(dropped);
             log(queue);
-            if (loan.bytes() > cut.targetBytes()) {
+            if (cut.isPending()) {
                 cuts.addFirst(cut);
             }
         }
@@ -139,8 +162,7 @@ final class CutBack implements NamedTask {
                     .dropWhile(
                             () -> {
                                 cut.loan().afterCut(outbox);
-                                return cut.loan().bytes() > cut.targetBytes()
-                                        && before - outbox.messages() < PAGE_ENTRIES;
+                                return cut.isPending() && before - outbox.messages() < PAGE_ENTRIES;
                             });
         }
         return before - outbox.messages();
@@ -180,7 +202,8 @@ final class CutBack implements NamedTask {
         if (Math.abs(shard.now() - loggedMillis) >= LOG_MILLIS) {
             loggedMillis = shard.now();
             LOG.warn(
-                    "the disk budget (storage.queueBudget, limited by free space) is used up: dropping the oldest messages of client {};"
+                    "the disk budget (storage.queueBudget, limited by free space) is used up: dropping the oldest messages of client {},"
+                            + " which has acknowledged nothing in the last three days;"
                             + " reconnect it, delete its session or add disk space",
                     queue.clientId());
         }

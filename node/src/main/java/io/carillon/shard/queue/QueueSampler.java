@@ -76,6 +76,9 @@ public final class QueueSampler {
     private void sample(Client client, DurableSession session) {
         Outbox queue = session.outbox();
         QueueSize size = shard.queues().glance(session.row().session(), queue::size);
+        if (client.kind().acceptsConnection() && shard.journal().takesMore()) {
+            review(client, session, size);
+        }
         if (size.messages() == 0) {
             client.queueMark = null;
             return;
@@ -88,6 +91,19 @@ public final class QueueSampler {
                         : last.next(queue.oldestSeq(), newest, shard.now());
         client.queueMark = mark;
         sum = sum.plus(size, mark.millis());
+    }
+
+    /** Tells the disk budget what no message or acknowledgement would. */
+    private void review(Client client, DurableSession session, QueueSize size) {
+        if (client.isConnected()) {
+            shard.journal()
+                    .defer(
+                            () ->
+                                    shard.loans()
+                                            .activity()
+                                            .observe(client, session.row(), size.messages() == 0));
+        }
+        shard.loans().trackIfLarge(client.requireSubscriber(), size, shard.clock());
     }
 
     private void show(Sum now) {

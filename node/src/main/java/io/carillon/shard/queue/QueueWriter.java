@@ -9,6 +9,7 @@ import io.carillon.session.DropRecord;
 import io.carillon.session.Outbox;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Dropped;
+import io.carillon.shard.api.DiskSpace;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.Receipt;
@@ -142,6 +143,12 @@ public final class QueueWriter {
             Targets targets,
             Set<String> broadcast,
             @Nullable Receipt receipt) {
+        DurableSubscriber crowded =
+                receipt == null ? null : placement.findCrowded(publication, targets);
+        if (crowded != null && placement.lacksRoom(publication, crowded)) {
+            refuseFor(crowded, publication, targets, receipt);
+            return;
+        }
         PublishSequence sequence = publication.sequence();
         boolean sliced = evicted.loadedFanOut().prepare(publication, targets);
         boolean partlyHeld =
@@ -153,6 +160,9 @@ public final class QueueWriter {
         boolean atOnce = sequence != null && shard.settings().queue().dropOldest();
         shard.queues().begin(publication.message(), targets.size() > 1, atOnce);
         Placement.Placing placing = placement.begin(publication, targets.size(), receipt);
+        if (crowded != null) {
+            placing.slowDown(crowded);
+        }
         for (Target[] chunk : targets.chunks()) {
             for (Target candidate : chunk) {
                 Target target = candidate.forPublisher(publication.publisherId());
@@ -186,6 +196,22 @@ public final class QueueWriter {
             }
         }
         placing.finish();
+    }
+
+    /**
+     * Rejects a message for the whole shard, as on a full disk. A rejection by the queue alone
+     * would be missed by the retry once its session is evicted.
+     */
+    private void refuseFor(
+            DurableSubscriber full,
+            Publication publication,
+            Targets targets,
+            @Nullable Receipt receipt) {
+        String cause = DiskSpace.exhausted(Placement.isFull(full));
+        shard.metrics().refused.increment();
+        placement.refused(publication, targets);
+        shard.slowed(publication, Cause.DISK_FULL, cause);
+        done(receipt, PublishOutcome.Reason.DISK_FULL.because(cause));
     }
 
     /** Whether a restored session still lacks the message. Clears its rejection, if it has one. */

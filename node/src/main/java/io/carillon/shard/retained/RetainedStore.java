@@ -13,6 +13,7 @@ import io.carillon.record.ShardRecord.SeenSequences;
 import io.carillon.record.ShardRecord.Totals;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Dropped;
+import io.carillon.shard.api.DiskSpace;
 import io.carillon.shard.api.Provenance;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
@@ -35,8 +36,13 @@ import org.jspecify.annotations.Nullable;
 public final class RetainedStore {
     public static final PublishOutcome FULL = new Dropped(Dropped.NOT_RETAINED);
 
+    private static final PublishOutcome NO_HEADROOM =
+            PublishOutcome.Reason.DISK_FULL.because(
+                    DiskSpace.exhausted("the retained store cannot grow"));
+
     private static final int PAGE_ROWS = 256;
     private static final long PAGE_BYTES = 256 * 1024;
+    private static final int SMALL_VALUE_BYTES = 1_024;
     private static final int EXPIRED_PER_TICK = 1_000;
 
     private final ShardContext shard;
@@ -98,6 +104,9 @@ public final class RetainedStore {
         } else if (isFull(message)) {
             shard.metrics().refused.increment();
             outcome = FULL;
+        } else if (lacksHeadroom(publication)) {
+            shard.metrics().refused.increment();
+            outcome = NO_HEADROOM;
         } else {
             SeenSequences heard = numberOf(publication);
             if (prefixFilter != null) {
@@ -168,6 +177,21 @@ public final class RetainedStore {
         // A replacement that is no larger always fits.
         int more = message.bytes() - replaced.message().bytes();
         return more > 0 && bytes - replaced.message().bytes() > bytesMax;
+    }
+
+    /**
+     * Whether the message would grow the store into the disk's margin. That is left for replacing
+     * values, and for the broker's own messages such as wills.
+     */
+    private boolean lacksHeadroom(Publication publication) {
+        if (publication.mayUseReserve() || shard.diskSpace().budget().hasHeadroom(shard.number())) {
+            return false;
+        }
+        RetainedRow replaced = shard.ownRetained().get(publication.message().topic());
+        // A value may vary in size, but a much larger one counts as new.
+        return replaced == null
+                || publication.message().bytes()
+                        > 2L * replaced.message().bytes() + SMALL_VALUE_BYTES;
     }
 
     private long share(long limit) {

@@ -42,6 +42,7 @@ public final class ClientEffects implements Effects {
 
     private final List<Packet> packets = new ArrayList<>();
     private long bytes;
+    private boolean hasAcknowledged;
 
     public ClientEffects(ShardContext shard, Client client) {
         this.shard = shard;
@@ -59,6 +60,16 @@ public final class ClientEffects implements Effects {
     @Override
     public void left(long session, long seq, QueueExit exit) {
         queues.remove(session, seq, exit);
+        if (exit == QueueExit.DELIVERED || exit == QueueExit.REJECTED) {
+            acknowledged(session);
+        }
+    }
+
+    private void acknowledged(long session) {
+        if (!hasAcknowledged && client.kind().acceptsConnection()) {
+            hasAcknowledged = true;
+            shard.loans().activity().acknowledged(session);
+        }
     }
 
     @Override
@@ -79,6 +90,7 @@ public final class ClientEffects implements Effects {
     @Override
     public void released(long session, long seq) {
         queues.release(session, seq);
+        acknowledged(session);
     }
 
     @Override

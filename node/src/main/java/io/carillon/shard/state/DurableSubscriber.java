@@ -99,7 +99,7 @@ public final class DurableSubscriber implements Subscriber {
 
     /**
      * Gives a message its position, on borrowed space if need be; null if the queue's policy drops
-     * it. A protected queue always takes QoS 1 and 2, which it can reject only earlier.
+     * it. A lossless queue always takes QoS 1 and 2, which it can reject only earlier.
      */
     public @Nullable Queued offer(
             ShardContext shard, Message message, QoS qos, boolean retain, Target target) {
@@ -107,13 +107,15 @@ public final class DurableSubscriber implements Subscriber {
         String group = shared == null ? null : shared.text();
         Outbox outbox = session.outbox();
         ExpiredMessages.makeRoom(shard, this, message.bytes());
-        if (shard.loans().reserve(this, message.bytes(), shard.clock())
-                || (isProtected()
+        boolean fits = shard.loans().reserve(this, message.bytes(), shard.clock());
+        boolean lossless = !fits && shard.loans().isLossless(this);
+        if (fits
+                || (lossless
                         ? qos.acknowledged()
                         : access.isRestricted() && access.unreadable().makeRoom(message.bytes()))) {
             return outbox.append(message, qos, retain, target.identifiers(), group);
         }
-        return isProtected()
+        return lossless
                 ? null
                 : outbox.offer(
                         message,

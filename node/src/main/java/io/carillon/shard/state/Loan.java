@@ -10,12 +10,18 @@ import io.carillon.storage.Footprint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one queue has borrowed from the disk budget: the part that exceeds its guaranteed share. On
+ * What one queue has borrowed from the disk budget: the part that exceeds its guaranteed share. A
+ * large queue within its share has an empty loan, so that it is found when free space runs out. On
  * the shard's loop.
  */
 public final class Loan {
     /** The key and framing of an entry that has a row to itself. */
     public static final int ENTRY_OVERHEAD_BYTES = 64;
+
+    /**
+     * A queue of up to this size is not worth cutting back, and may hold a device's only command.
+     */
+    public static final int SMALL_BYTES = 64 << 10;
 
     /** The period over which growth is averaged. */
     private static final double GROWTH_MILLIS = 30_000;
@@ -32,6 +38,7 @@ public final class Loan {
 
     private boolean isProtected;
     private boolean measured;
+    private boolean borrows;
     private long bytes;
     private long shareBytes;
     private long irreducibleBytes;
@@ -56,6 +63,16 @@ public final class Loan {
         return rows == null ? 0 : density.stored(bytes);
     }
 
+    /** The counted bytes of the whole queue. */
+    public long totalBytes() {
+        return bytes + shareBytes;
+    }
+
+    /** Like {@link #storedBytes}, for the whole queue. */
+    public long storedTotalBytes() {
+        return rows == null ? 0 : density.stored(totalBytes());
+    }
+
     /** The counted bytes that its own rows do not explain, and that may be in shared blocks. */
     public long sharedBytesMax() {
         return Math.max(0, bytes + shareBytes - (rows == null ? 0 : rows.bytes()));
@@ -66,12 +83,17 @@ public final class Loan {
         return shareBytes;
     }
 
+    /** Whether its queue is never cut back; see {@link Loans#isProtected}. */
     public boolean isProtected() {
         return isProtected;
     }
 
+    public void setProtected(boolean value) {
+        isProtected = value;
+    }
+
     public boolean isRepaid() {
-        return measured && bytes == 0;
+        return measured && bytes == 0 && (shareBytes <= SMALL_BYTES || !borrows);
     }
 
     /** Records that dropping the oldest message would take the queue below its share. */
@@ -88,6 +110,7 @@ public final class Loan {
     public void cancel() {
         measured = true;
         bytes = 0;
+        shareBytes = 0;
     }
 
     public void resize(long queueMessages, long queueBytes, QueueLimits limits) {
@@ -105,7 +128,7 @@ public final class Loan {
         irreducibleBytes = now == bytes ? irreducibleBytes : 0;
         bytes = now;
         shareBytes = total - now;
-        isProtected = limits.overflow().slow();
+        borrows = limits.overflow().borrows();
     }
 
     public void observe(Outbox queue) {
@@ -124,12 +147,15 @@ public final class Loan {
         growthPerSecond =
                 (growthPerSecond * GROWTH_MILLIS + grownBytes * 1_000.0) / (GROWTH_MILLIS + millis);
         grownBytes = 0;
-        return new Debt(
-                isProtected ? Debt.Kind.PROTECTED_QUEUE : Debt.Kind.QUEUE,
-                sinceMillis,
-                1,
-                bytes,
-                Math.round(growthPerSecond),
-                storedBytes());
+        return new Debt(kind(), sinceMillis, 1, bytes, Math.round(growthPerSecond), storedBytes());
+    }
+
+    /** Returns the whole queue's size on disk. */
+    public Debt whole() {
+        return new Debt(kind(), 0, 1, storedTotalBytes(), 0);
+    }
+
+    private Debt.Kind kind() {
+        return isProtected ? Debt.Kind.PROTECTED_QUEUE : Debt.Kind.QUEUE;
     }
 }

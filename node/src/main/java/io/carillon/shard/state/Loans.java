@@ -7,6 +7,7 @@ import io.carillon.record.QueueGap;
 import io.carillon.record.SessionRow;
 import io.carillon.record.ShardRecord;
 import io.carillon.session.Outbox;
+import io.carillon.session.QueueLimits;
 import io.carillon.session.QueueSize;
 import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.ShardSettings;
@@ -24,12 +25,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queues of a shard that borrow from the disk budget, loaded or evicted. On the shard's loop.
+ * The queues of a shard that borrow from the disk budget or are large, loaded or evicted. On the
+ * shard's loop.
  */
 public final class Loans {
     private static final int LOANS_MAX = 32_768;
     private static final int LOAN_HEAP_BYTES = 192;
     private static final int SLICE_ROWS = 512;
+    private static final double CROWDED_FILL = 0.9;
 
     /** The store counts the entries of a queue in an int. */
     private static final long MESSAGES_MAX = 2_000_000_000;
@@ -39,10 +42,12 @@ public final class Loans {
     private final Journal journal;
     private final ShardSettings settings;
     private final DiskBudget budget;
+    private final ConsumerActivity activity;
     private final Map<Long, Loan> loans = new LinkedHashMap<>();
     private long nextToLoad;
     private boolean loaded;
     private double protectedFill;
+    private boolean hasReachedMessagesMax;
 
     private record RowKey(char kind, long session) {}
 
@@ -51,7 +56,9 @@ public final class Loans {
             StoreView store,
             Journal journal,
             ShardSettings settings,
-            DiskBudget budget) {
+            DiskBudget budget,
+            ConsumerActivity activity) {
+        this.activity = activity;
         this.keys = new FeatureKeys(shard);
         this.store = store;
         this.journal = journal;
@@ -87,35 +94,98 @@ public final class Loans {
         protectedFill = fill;
     }
 
-    /** Whether the queue may grow beyond its limits now. */
-    public boolean mayBorrow(DurableSubscriber queue) {
-        Outbox outbox = queue.session().outbox();
-        return outbox.limits().overflow().borrows()
+    public ConsumerActivity activity() {
+        return activity;
+    }
+
+    /**
+     * Whether a queue must not lose messages: its class is protected, or its consumer is working.
+     */
+    public boolean isProtected(SessionRow row, QueueLimits limits) {
+        return limits.overflow().slow() || (limits.overflow().borrows() && activity.isWorking(row));
+    }
+
+    /** Whether the queue takes every QoS 1 and 2 message that reaches it, and is never cut back. */
+    public boolean isLossless(DurableSubscriber queue) {
+        return queue.isProtected()
+                || (usesBudget(queue) && activity.isWorking(queue.session().row()));
+    }
+
+    private boolean usesBudget(DurableSubscriber queue) {
+        return queue.session().outbox().limits().overflow().borrows()
                 && (queue.kind() == QueueKind.CLIENT
                         || (queue.kind() == QueueKind.BRIDGE
                                 && settings.features().allows(Capability.BRIDGE_DISK_BUDGET)))
                 && budget.exists()
-                && settings.features().allows(Capability.DISK_BUDGET)
-                && outbox.messages() < MESSAGES_MAX
-                && (protectedFill < 1 || !queue.isProtected())
-                && (loans.size() < Math.min(LOANS_MAX, settings.memoryBytesMax() / LOAN_HEAP_BYTES)
-                        || loans.containsKey(queue.session().row().session()));
+                && settings.features().allows(Capability.DISK_BUDGET);
     }
 
-    /** Whether a protected queue is within a tenth of all that it may hold. */
+    /** False if no queue that borrows is {@linkplain #isCrowded crowded}. */
+    public boolean isRunningOut() {
+        return protectedFill > CROWDED_FILL || hasReachedMessagesMax;
+    }
+
+    /** Whether the queue may grow beyond its limits now. */
+    public boolean mayBorrow(DurableSubscriber queue) {
+        if (!usesBudget(queue) || queue.session().outbox().messages() >= MESSAGES_MAX) {
+            return false;
+        }
+        // A lossless queue is never cut back, so it can do without a loan.
+        return isLossless(queue) ? protectedFill < 1 : canTrack(queue, loansMax());
+    }
+
+    private long loansMax() {
+        return Math.min(LOANS_MAX, settings.memoryBytesMax() / LOAN_HEAP_BYTES);
+    }
+
+    private boolean canTrack(DurableSubscriber queue, long loansMax) {
+        return loans.size() < loansMax || loans.containsKey(queue.session().row().session());
+    }
+
+    /** Whether a lossless queue is within a tenth of all that it may hold. */
     public boolean isCrowded(DurableSubscriber queue) {
-        return queue.session().outbox().isCrowded() && (protectedFill > 0.9 || !mayBorrow(queue));
+        return queue.session().outbox().isCrowded()
+                && (protectedFill > CROWDED_FILL || !mayBorrow(queue));
     }
 
     /** Whether a message of this size fits; borrows the space if the queue's share is used up. */
     public boolean reserve(DurableSubscriber queue, int bytes, InstantSource clock) {
         Outbox outbox = queue.session().outbox();
         if (!outbox.isFullFor(bytes)) {
+            if (!queue.online()) { // it may be evicted, and no sampler visits it then
+                trackIfLarge(
+                        queue,
+                        new QueueSize(outbox.messages() + 1, outbox.bytes() + bytes, 0),
+                        clock);
+            }
             return true;
         }
         if (!mayBorrow(queue)) {
+            hasReachedMessagesMax |= outbox.messages() >= MESSAGES_MAX;
             return false;
         }
+        if (canTrack(queue, loansMax())) {
+            QueueSize size = outbox.size();
+            track(queue, clock).resize(size.messages() + 1, size.bytes() + bytes, outbox.limits());
+        }
+        return true;
+    }
+
+    /**
+     * Gives a large queue a loan, unless its consumer is connected and working. Half of the loans
+     * are left to the queues that borrow.
+     */
+    public void trackIfLarge(DurableSubscriber queue, QueueSize size, InstantSource clock) {
+        if (size.bytes() + size.messages() * Loan.ENTRY_OVERHEAD_BYTES > Loan.SMALL_BYTES
+                && loans.size() < loansMax() / 2
+                && !loans.containsKey(queue.session().row().session())
+                && usesBudget(queue)
+                && !(queue.online() && isLossless(queue))) {
+            track(queue, clock);
+        }
+    }
+
+    private Loan track(DurableSubscriber queue, InstantSource clock) {
         SessionRow row = queue.session().row();
         Loan loan = loans.get(row.session());
         if (loan == null) {
@@ -124,13 +194,11 @@ public final class Loans {
             LoanRow stored =
                     new LoanRow(row.clientId(), row.live() ? waitingSince : row.detachedAtMillis());
             loan = new Loan(row.session(), stored);
-            loan.observe(outbox);
+            loan.setProtected(isLossless(queue));
             loans.put(row.session(), loan);
             write(FeatureKeys.LOAN, row.session(), stored.encode());
         }
-        QueueSize size = outbox.size();
-        loan.resize(size.messages() + 1, size.bytes() + bytes, outbox.limits());
-        return true;
+        return loan;
     }
 
     public void settle() {

@@ -75,7 +75,11 @@ final class SessionQueue {
     /** The mark in the progress row; see {@link ExpiryMarks}. */
     @Nullable ExpiryMark expiry;
 
+    /** See {@link QueueState#activeMinute}. */
+    long activeMinute;
+
     SessionQueue(long session, QueueState state) {
+        this.activeMinute = state.activeMinute();
         this.session = session;
         this.head = state.head();
         this.expiry = state.expiry();
@@ -267,7 +271,8 @@ final class SessionQueue {
                         beyond.ranges(),
                         released.ranges(),
                         withheld == null ? null : withheld.state(),
-                        expiry),
+                        expiry,
+                        activeMinute),
                 gone);
     }
 }

@@ -13,6 +13,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.carillon.budget.Allowance;
 import io.carillon.budget.BudgetReport;
 import io.carillon.budget.Debt;
+import io.carillon.budget.Headroom;
 import io.carillon.budget.ShardUsage;
 import io.carillon.budget.Volume;
 import io.carillon.config.listener.TopicPrefix;
@@ -62,14 +63,21 @@ class FeatureFormatsFuzzTest {
                 new FormerFilters(Map.of("a/#", List.of(new AccessPeriod("a/b", 1, 2)))).encode(),
                 new JobFailures(1, 2, true, "why").encode(),
                 new BudgetReport(
-                                new Volume(1, 2, 3, true, new Allowance(false, 4)),
+                                new Volume(
+                                        1,
+                                        2,
+                                        3,
+                                        true,
+                                        new Allowance(false, 4),
+                                        new Headroom(new Allowance(true, 5), 6, 7)),
                                 List.of(
                                         new ShardUsage(
                                                 4,
                                                 5,
                                                 9,
                                                 10,
-                                                List.of(new Debt(Debt.Kind.STREAM, 6, 1, 7, -8)))))
+                                                List.of(new Debt(Debt.Kind.STREAM, 6, 1, 7, -8)),
+                                                List.of(new Debt(Debt.Kind.QUEUE, 0, 2, 3, 0)))))
                         .encode(),
                 new PresenceRow("c", null, "10.0.0.1:5", 1, 2, 3).encode(),
                 "spBv1.0/g/DBIRTH/e/d".getBytes(UTF_8),

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.metadata.FeatureLevel;
+import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.simulation.random.client.Client;
 import io.carillon.simulation.random.client.Clients;
@@ -17,6 +18,7 @@ import io.carillon.simulation.world.SimNode;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Other files take the space that an offline session or a stream would have borrowed. */
 class FreeSpaceTest {
@@ -26,6 +28,7 @@ class FreeSpaceTest {
     private RunContext run;
     private Client camera;
     private Client archive;
+    private Client forgotten;
 
     @ParameterizedTest
     @CsvSource({"1, queue, auto", "1, stream, 1GiB", "3, stream, auto"})
@@ -72,12 +75,72 @@ class FreeSpaceTest {
         assertEquals(run.messages, read());
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aWorkingConsumerDisplacesAnAbandonedQueueAndThenStopsOnlyItsPublishers(int nodes) {
+        start(nodes, "queue", "auto", true);
+        for (int scan = 0; scan < 40; scan++) {
+            publish(run.newMessage("scans", QoS.AT_LEAST_ONCE, IMAGE_BYTES));
+        }
+        run.nodes.getFirst().crash();
+        run.nodes.getFirst().start();
+        run.world.pass(30_000);
+        run.nodes.forEach(node -> leave(node, 16 << 20));
+        Published image;
+        do {
+            image = publish(run.newMessage("images", QoS.AT_LEAST_ONCE, IMAGE_BYTES));
+            run.world.pass(500);
+        } while (image.isAcknowledged());
+        long added = run.messages.stream().filter(each -> each.matches("images")).count() - 290;
+        assertTrue(added * IMAGE_BYTES > 15 << 20, "added: " + added);
+        Published note = publish(run.newMessage("scans", QoS.AT_LEAST_ONCE, 10));
+        assertTrue(note.isAcknowledged());
+        forgotten.goOnline();
+        assertTrue(run.world.passUntil(30_000, () -> forgotten.session().inbox.has(note)));
+        assertEquals(
+                List.of(note),
+                run.messages.stream().filter(forgotten.session().inbox::has).toList());
+
+        archive.goOnline();
+        List<Published> acknowledged =
+                run.messages.stream()
+                        .filter(each -> each.matches("images") && each.isAcknowledged())
+                        .toList();
+        assertTrue(
+                run.world.passUntil(
+                        600_000, () -> archive.session().inbox.has(acknowledged.getLast())));
+        assertEquals(
+                acknowledged, acknowledged.stream().filter(archive.session().inbox::has).toList());
+        run.world.pass(3_000);
+        assertTrue(
+                publish(run.newMessage("images", QoS.AT_LEAST_ONCE, IMAGE_BYTES)).isAcknowledged());
+    }
+
+    /** Waits until the message is acknowledged or rejected. */
+    private Published publish(Published message) {
+        assertTrue(run.world.passUntil(30_000, camera::canPublish));
+        camera.publish(message);
+        assertTrue(
+                run.world.passUntil(
+                        30_000,
+                        () -> message.isAcknowledged() || message.rejectedAt != Timeline.NEVER),
+                message::toString);
+        return message;
+    }
+
     private void start(int nodes, String borrower, String budget) {
+        start(nodes, borrower, budget, false);
+    }
+
+    private void start(int nodes, String borrower, String budget, boolean working) {
         boolean queue = borrower.equals("queue");
         run = new RunContext(Plan.of(1, new Plan.Size(nodes, 2)).with(List.of(), List.of()), false);
         run.settings.set("node.initialFeatureLevel", FeatureLevel.LATEST);
         run.settings.set("storage.queueBudget", budget);
         run.settings.set("storage.diskFreeMin", RESERVE_BYTES);
+        if (working) {
+            run.settings.set("listeners.tcp.disconnectOnRejection", false);
+        }
         if (!queue) {
             run.settings.set("streams.images.filter", "images");
         }
@@ -94,8 +157,16 @@ class FreeSpaceTest {
                 clients.observer("archive")
                         .subscribe(
                                 queue ? "images" : "$stream/images@earliest/#", QoS.AT_LEAST_ONCE);
+        forgotten = clients.observer("forgotten").subscribe("scans", QoS.AT_LEAST_ONCE);
+        if (working) {
+            camera.options.version = MqttVersion.V5; // it reads a rejection, and does not resend
+        }
         clients.all().forEach(Client::goOnline);
         assertTrue(run.world.passUntil(60_000, clients::areServed));
+        if (working) {
+            upload(1, 1_000);
+        }
+        forgotten.goOffline(Connection.End.DISCONNECT, Timeline.NEVER);
         archive.goOffline(Connection.End.DISCONNECT, Timeline.NEVER);
         run.world.pass(1_000);
         upload(queue ? 290 : 20, 1); // a queue borrows beyond 64 MiB

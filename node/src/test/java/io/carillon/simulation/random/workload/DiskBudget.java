@@ -17,8 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An offline archive session outgrows its share of the disk budget. It loses only its oldest
- * messages, and the reported gap has their number.
+ * An offline archive session outgrows its share of the disk budget. If it has acknowledged messages
+ * before, it loses nothing. Otherwise it loses only its oldest messages, and the reported gap has
+ * their number.
  */
 public final class DiskBudget implements Workload {
     private static final int SHARE_BYTES = 64 << 20;
@@ -29,6 +30,10 @@ public final class DiskBudget implements Workload {
     private final Client camera;
     private final Client archive;
     private final int budgetBytes;
+    private final boolean working;
+    private long firstReceivedAt = NEVER;
+    private boolean hasLeft;
+    private final List<Published> thumbnails = new ArrayList<>();
     private final List<Published> images = new ArrayList<>();
 
     public DiskBudget(RunContext run, Clients clients) {
@@ -37,20 +42,46 @@ public final class DiskBudget implements Workload {
         camera = clients.observer("camera");
         camera.options.window = 2;
         archive = clients.observer("archive").subscribe("images", QoS.AT_LEAST_ONCE);
+        working = run.plan.pick("archive works", false, true);
+        if (working) {
+            run.limitedFilters.add("images");
+        }
     }
 
     @Override
     public void start() {
-        archive.goOffline(Connection.End.DISCONNECT, NEVER);
+        leaveIfDue();
         run.repeat(
                 150,
                 () -> {
+                    leaveIfDue();
                     if (images.size() < IMAGES && camera.canPublish()) {
-                        images.add(
+                        Published image =
                                 camera.publish(
-                                        run.newMessage("images", QoS.EXACTLY_ONCE, IMAGE_BYTES)));
+                                        run.newMessage(
+                                                "images",
+                                                QoS.EXACTLY_ONCE,
+                                                hasLeft ? IMAGE_BYTES : 100));
+                        (hasLeft ? images : thumbnails).add(image);
                     }
                 });
+    }
+
+    /** A working archive leaves once its first acknowledgement has had time to be stored. */
+    private void leaveIfDue() {
+        if (hasLeft) {
+            return;
+        }
+        List<Published> received =
+                thumbnails.stream().filter(archive.session().inbox::has).toList();
+        if (!received.isEmpty() && firstReceivedAt == NEVER) {
+            firstReceivedAt = run.now();
+        }
+        if (!working
+                || (!received.isEmpty() && received.getLast().sentAt > firstReceivedAt + 500)) {
+            hasLeft = true;
+            archive.goOffline(Connection.End.DISCONNECT, NEVER);
+        }
     }
 
     @Override
@@ -60,6 +91,11 @@ public final class DiskBudget implements Workload {
         List<Published> lost =
                 images.stream().filter(image -> image.mustArrive() && !inbox.has(image)).toList();
         if (lost.isEmpty()) {
+            return;
+        }
+        if (working) {
+            findings.report(
+                    Check.P1_LOSS, archive, "lost", lost.getLast(), "although it was working");
             return;
         }
         findings.reach(RareState.LOSS_BY_CUT_BACK);
