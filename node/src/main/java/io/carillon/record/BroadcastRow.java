@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A message for many sessions, stored once until all their queues have it.
  *
+ * @param retainedWill true for a will that has the retain flag
  * @param filters the filters of evicted sessions that match its topic; none if it is for the
  *     sessions in the heap
  * @param pinned where the message is, if this row has only its topic; from feature level 3 on
@@ -20,14 +21,19 @@ public record BroadcastRow(
         Message message,
         QoS qos,
         boolean retain,
+        boolean retainedWill,
         @Nullable String publisherId,
         Set<String> filters,
         @Nullable PinnedMessage pinned) {
     private static final int INLINE = 1;
     private static final int PINNED = 2;
 
+    /** Earlier releases read it as the retain flag. */
+    private static final int RETAINED_WILL = 2;
+
     public BroadcastRow withMessage(Message whole) {
-        return new BroadcastRow(number, whole, qos, retain, publisherId, filters, null);
+        return new BroadcastRow(
+                number, whole, qos, retain, retainedWill, publisherId, filters, null);
     }
 
     public int messageBytes() {
@@ -44,7 +50,7 @@ public record BroadcastRow(
                         .putByte(pinned == null ? INLINE : PINNED)
                         .putNumber(number)
                         .putBytes(Rows.encode(new RetainedRow(message, qos)))
-                        .putFlag(retain)
+                        .putByte(retainedWill ? RETAINED_WILL : retain ? 1 : 0)
                         .putOptionalText(publisherId);
         if (pinned != null) {
             out.putLong(pinned.block()).putNumber(pinned.number()).putNumber(pinned.bytes());
@@ -58,7 +64,7 @@ public record BroadcastRow(
         int format = in.getInt(INLINE, PINNED);
         long number = in.getNumber();
         RetainedRow content = Rows.decodeRetained(in.getBytes());
-        boolean retain = in.getFlag();
+        int retain = in.getByte();
         String publisherId = in.getOptionalText();
         PinnedMessage pinned =
                 format == INLINE
@@ -72,6 +78,13 @@ public record BroadcastRow(
             filters.add(in.getText());
         }
         return new BroadcastRow(
-                number, content.message(), content.qos(), retain, publisherId, filters, pinned);
+                number,
+                content.message(),
+                content.qos(),
+                retain != 0,
+                retain == RETAINED_WILL,
+                publisherId,
+                filters,
+                pinned);
     }
 }

@@ -27,6 +27,12 @@ public final class ChunkRows {
     private static final int QOS0_PASSES = 64;
     private static final int STATUS_PASSES = 128;
 
+    /**
+     * Both flags are otherwise never set like this. Earlier releases read it as {@link
+     * Bypass#CLOSED}.
+     */
+    private static final int RETAINED_WILL = STATUS_PASSES;
+
     private ChunkRows() {}
 
     public static byte[] encode(Chunk chunk) {
@@ -59,8 +65,7 @@ public final class ChunkRows {
                         | (queued.sharedFilter() != null ? SHARED : 0)
                         | (identifiers.length > 0 ? IDENTIFIERS : 0)
                         | (inside != null ? HOLDS_MESSAGE : 0)
-                        | (bypass != Bypass.CLOSED ? QOS0_PASSES : 0)
-                        | (bypass == Bypass.OPEN ? STATUS_PASSES : 0));
+                        | (queued.retainedWill() ? RETAINED_WILL : flags(bypass)));
         if (identifiers.length > 0) {
             row.putNumber(identifiers.length);
             for (int identifier : identifiers) {
@@ -76,6 +81,11 @@ public final class ChunkRows {
         }
         MessageFields.put(row, inside, before);
         return inside.topic();
+    }
+
+    private static int flags(Bypass bypass) {
+        return (bypass != Bypass.CLOSED ? QOS0_PASSES : 0)
+                | (bypass == Bypass.OPEN ? STATUS_PASSES : 0);
     }
 
     public static ChunkHead decodeHead(byte[] value) {
@@ -153,7 +163,8 @@ public final class ChunkRows {
                             identifiers,
                             sharedFilter,
                             message,
-                            bytesBefore);
+                            bytesBefore,
+                            (flags & (QOS0_PASSES | STATUS_PASSES)) == RETAINED_WILL);
             entries.add(queued);
             bytesBefore += queued.bytes();
         }

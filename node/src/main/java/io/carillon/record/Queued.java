@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param sharedFilter the shared subscription that brought it here, or null
  * @param message the message; null once it is released
  * @param bytesBefore the bytes of all messages ever queued before this one
+ * @param retainedWill true for a retained will in the queue of a client's own subscription
  */
 public record Queued(
         long seq,
@@ -21,9 +22,36 @@ public record Queued(
         int[] subscriptionIdentifiers,
         @Nullable String sharedFilter,
         @Nullable Message message,
-        long bytesBefore) {
+        long bytesBefore,
+        boolean retainedWill) {
 
     public static final int PACKET_IDS = 65_535;
+
+    public Queued(
+            long seq,
+            QoS qos,
+            boolean retain,
+            int[] subscriptionIdentifiers,
+            @Nullable String sharedFilter,
+            @Nullable Message message,
+            long bytesBefore) {
+        this(seq, qos, retain, subscriptionIdentifiers, sharedFilter, message, bytesBefore, false);
+    }
+
+    /** Returns the entry with {@link #retainedWill} set, if it applies. */
+    public Queued asRetainedWill(boolean applies) {
+        return applies
+                ? new Queued(
+                        seq,
+                        qos,
+                        retain,
+                        subscriptionIdentifiers,
+                        sharedFilter,
+                        message,
+                        bytesBefore,
+                        true)
+                : this;
+    }
 
     /**
      * The packet identifier for this position, 1 to 65,535. It is derived, so a message keeps its

@@ -76,6 +76,7 @@ class RowsFuzzTest {
                                                 MESSAGE,
                                                 QoS.AT_LEAST_ONCE,
                                                 false,
+                                                false,
                                                 null,
                                                 Set.of(),
                                                 new PinnedMessage(7, 2, 4_096))
@@ -86,6 +87,7 @@ class RowsFuzzTest {
                                                 1,
                                                 MESSAGE,
                                                 QoS.AT_LEAST_ONCE,
+                                                true,
                                                 true,
                                                 "c",
                                                 Set.of("a/#"),

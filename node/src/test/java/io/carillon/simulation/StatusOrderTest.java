@@ -15,6 +15,7 @@ import io.carillon.mqtt.packet.Will;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -102,6 +103,91 @@ class StatusOrderTest {
         bed.step(500);
         drain(dashboard);
         assertEquals(List.of(JOB, OFFLINE, ONLINE), dashboard.numbers);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Absence.class)
+    void theCurrentValueFollowsAWillFromTheAbsence(Absence absence) {
+        assertEquals(
+                List.of(OFFLINE, ONLINE),
+                afterAWill(absence, device -> device.publish("t", AT_MOST_ONCE, true, 4, ONLINE)));
+    }
+
+    @Test
+    void soDoesItsDeletion() {
+        Message deletion = Message.of(Topic.of("t"), new byte[0]);
+        assertEquals(
+                List.of(OFFLINE, ScriptedDevice.EMPTY),
+                afterAWill(
+                        Absence.RECONNECT,
+                        device ->
+                                device.send(new Publish(deletion, AT_MOST_ONCE, true, false, 0))));
+    }
+
+    @Test
+    void soDoesAValueThatEqualsTheWill() {
+        assertEquals(
+                List.of(OFFLINE, ONLINE, OFFLINE),
+                afterAWill(
+                        Absence.RECONNECT,
+                        device -> {
+                            device.publish("t", AT_LEAST_ONCE, true, 4, ONLINE);
+                            bed.step(500);
+                            device.publish("t", AT_MOST_ONCE, true, 4, OFFLINE);
+                        }));
+    }
+
+    @Test
+    void aWillThatIsStillCurrentIsNotRepeated() {
+        assertEquals(List.of(OFFLINE), afterAWill(Absence.RECONNECT, _ -> {}));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aQueuedSuccessorOfAWillIsNotRepeated(boolean retain) {
+        assertEquals(
+                List.of(OFFLINE, ONLINE),
+                afterAWill(
+                        Absence.RECONNECT,
+                        device -> device.publish("t", AT_LEAST_ONCE, retain, 4, ONLINE)));
+    }
+
+    /** What a dashboard gets that was offline while a device died, returned and did this. */
+    private List<Integer> afterAWill(Absence absence, Consumer<ScriptedDevice> returned) {
+        start(absence);
+        ScriptedDevice before = stalledDashboard(false);
+        before.socket.close();
+        bed.step(3_000);
+        device(AT_LEAST_ONCE);
+        ScriptedDevice device = device(AT_LEAST_ONCE);
+        bed.step(500);
+        returned.accept(device);
+        device.publish("other", AT_MOST_ONCE, true, 4, 5);
+        ScriptedDevice dashboard = returnAfter(absence, before);
+        drain(dashboard);
+        return dashboard.numbers;
+    }
+
+    @Test
+    void aFleetThatGetsAWillAsABroadcastEndsWithTheCurrentValue() {
+        start(Absence.EVICTION);
+        for (int i = 0; i < 70; i++) {
+            fleetMember(i).subscribe().socket.close();
+        }
+        bed.step(5_000);
+        device(AT_LEAST_ONCE);
+        device(AT_LEAST_ONCE).publish("t", AT_MOST_ONCE, true, 4, ONLINE);
+        bed.step(5_000);
+        for (int i = 0; i < 70; i++) {
+            ScriptedDevice member = fleetMember(i);
+            bed.step(200);
+            assertEquals(List.of(OFFLINE, ONLINE), member.numbers);
+        }
+    }
+
+    private ScriptedDevice fleetMember(int number) {
+        return new ScriptedDevice(
+                bed.world(), bed.machine(dashboardNode), "member" + number, false, 0, 10);
     }
 
     @ParameterizedTest

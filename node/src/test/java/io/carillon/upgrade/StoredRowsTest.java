@@ -38,7 +38,12 @@ final class StoredRowsTest {
                     "Unordered.scanSeq");
 
     /** No release writes these yet. The archives of the next release must have them. */
-    private static final Set<String> UNRELEASED = Set.of("InboundRow.fingerprint");
+    private static final Set<String> UNRELEASED =
+            Set.of(
+                    "BroadcastRow.retainedWill",
+                    "InboundRow.fingerprint",
+                    "Queued.retainedWill",
+                    "QueueState.activeMinute");
 
     private static final int SHARDS = 16;
 

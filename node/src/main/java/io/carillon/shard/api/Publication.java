@@ -177,6 +177,10 @@ public record Publication(
         return source.isBroker() && sequence != null && sequence.number() == 1 ? publisherId : null;
     }
 
+    public boolean isRetainedWill() {
+        return retain && willOf() != null;
+    }
+
     /** Whether a rule published it, which it does under the client ID of its queue. */
     public boolean isRuleOutput() {
         return source == Source.BROKER && publisherId != null && QueueKind.SINK.names(publisherId);
@@ -199,6 +203,11 @@ public record Publication(
     /** Returns the copy that a leaving member gives back to its shared group. */
     public Publication returned() {
         return with(sequence == null ? null : sequence.unordered()).from(Source.RETURNED);
+    }
+
+    /** Restores what identifies a will, for one that was stored without its sequence. */
+    public Publication asWill() {
+        return with(new PublishSequence(-1, 1, false)).from(Source.WILL);
     }
 
     public Publication from(Source other) {

@@ -146,6 +146,7 @@ final class Broadcasts {
                         pinned == null ? message : Message.of(message.topic(), new byte[0]),
                         publication.qos(),
                         publication.retain(),
+                        publication.isRetainedWill(),
                         publication.publisherId(),
                         filters,
                         pinned);

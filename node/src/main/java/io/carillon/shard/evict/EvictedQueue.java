@@ -104,7 +104,8 @@ final class EvictedQueue {
                             queued,
                             broadcast.retain() ? MessageKind.RETAINED : MessageKind.ORDINARY,
                             null);
-            shard.queues().add(row.session().session(), queued);
+            shard.queues()
+                    .add(row.session().session(), queued.asRetainedWill(broadcast.retainedWill()));
             if (broadcast.retain() && !session.replays().isEmpty()) {
                 new ReplayProgress(shard, session).supersede(broadcast.message().topic());
             }

@@ -174,12 +174,13 @@ public final class LoadedFanOut implements NamedTask {
     }
 
     private void write(BroadcastRow broadcast, Map<DurableSubscriber, Target> receivers) {
-        Publication publication =
+        Publication plain =
                 new Publication(
                         broadcast.message(),
                         broadcast.qos(),
                         broadcast.retain(),
                         broadcast.publisherId());
+        Publication publication = broadcast.retainedWill() ? plain.asWill() : plain;
         receivers.forEach(
                 (subscriber, target) -> {
                     Objects.requireNonNull(writer).accept(publication, target);

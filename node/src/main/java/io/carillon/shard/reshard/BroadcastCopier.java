@@ -178,7 +178,8 @@ final class BroadcastCopier {
                             receiver.identifiers(),
                             null,
                             message(broadcast),
-                            end.bytesEver() + bytes);
+                            end.bytesEver() + bytes,
+                            broadcast.retainedWill());
             if (entry.qos().acknowledged() || qos0WhileOffline) {
                 Chunk chunk = new Chunk(session, each.getKey(), List.of(entry), new int[] {1});
                 queues.copyChunk(Keys.of(session, entry.seq()), ChunkRows.encode(chunk));

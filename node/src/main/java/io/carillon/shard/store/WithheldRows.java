@@ -103,7 +103,8 @@ final class WithheldRows implements WithheldMessages {
                         entry.subscriptionIdentifiers(),
                         entry.sharedFilter(),
                         entry.message(),
-                        0);
+                        0,
+                        entry.retainedWill());
         return new Chunk(queue.session, 0, List.of(marked), new int[1]);
     }
 

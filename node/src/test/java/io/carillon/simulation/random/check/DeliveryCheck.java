@@ -101,7 +101,8 @@ public final class DeliveryCheck {
                                                     (each.qos == QoS.AT_LEAST_ONCE || each.rejected)
                                                             && each.connection != last.connection)
                                     .filter(mayBeRedelivered)
-                                    .count();
+                                    .count()
+                            + willsBetween(first, last);
             boolean steady = run.health.wereAllShardsSteady(message.sentAt, last.at);
             findings.owe(Obligation.BOUNDED_REPEATS)
                     .unless(
@@ -128,6 +129,23 @@ public final class DeliveryCheck {
                 findings.reach(RareState.QOS1_DUPLICATE);
             }
         }
+    }
+
+    /**
+     * The wills that were retransmitted behind a retained QoS 0 message, which then has to follow
+     * again.
+     */
+    private long willsBetween(Delivery first, Delivery last) {
+        if (first.equals(last) || !first.message.retain || last.qos.acknowledged()) {
+            return 0;
+        }
+        return inbox.all().subList(inbox.all().indexOf(first), inbox.all().indexOf(last)).stream()
+                .filter(
+                        each ->
+                                each.message.isWill
+                                        && each.qos.acknowledged()
+                                        && each.message.topic.equals(first.message.topic))
+                .count();
     }
 
     /**

@@ -298,11 +298,12 @@ public final class DeviceStatus implements Workload {
                                         || !run.health.wereAllShardsSteady(lostSince, until)),
                         Excuse.NODE_FAULT)
                 // Only a new SUBSCRIBE recovers a QoS 0 message that arrived while the session was
-                // offline.
+                // offline, unless it replaced a queued will.
                 .unless(
                         !status.qos.acknowledged()
                                 && !backend.options.resubscribes
-                                && from <= current.acceptedAt,
+                                && from <= current.acceptedAt
+                                && !gotQueuedWillSince(device, from),
                         Excuse.CLIENT_LINK)
                 // Only the publisher's resend would reach a shard that was unavailable.
                 .unless(
@@ -322,6 +323,18 @@ public final class DeviceStatus implements Workload {
                         "of",
                         origin,
                         "is retained");
+    }
+
+    /** Whether the backend got a will of the device on a connection that began after that time. */
+    private boolean gotQueuedWillSince(Client device, long millis) {
+        return backend.session().inbox.all().stream()
+                .anyMatch(
+                        each ->
+                                each.message.isWill
+                                        && each.message.topic.equals(device.options.willTopic)
+                                        && each.qos.acknowledged()
+                                        && backend.connections.get(each.connection).openedAt
+                                                > millis + 1_000);
     }
 
     private static @Nullable Published statusAt(Client receiver, Client device) {
