@@ -52,7 +52,9 @@ true
 {{/* Nodes refuse to start without TLS unless plaintext is allowed. This reports it before any pod is replaced. */}}
 {{- define "carillon.checks.nodeTls" -}}
 {{- $tls := (include "carillon.config" . | fromYaml).cluster.tls | default dict -}}
-{{- if not (or $tls.certificate (eq (toString $tls.allowPlaintext | lower) "true") (toJson .Values.extraEnv | contains "CARILLON_CLUSTER_TLS_")) -}}
+{{- /* helm diff and --dry-run can't look up the generated Secret, or anything else. */ -}}
+{{- $blind := and .Release.IsUpgrade (include "carillon.seesCluster" .) (not (include "carillon.live.podSpec" . | fromJson)) -}}
+{{- if not (or $blind $tls.certificate (eq (toString $tls.allowPlaintext | lower) "true") (toJson .Values.extraEnv | contains "CARILLON_CLUSTER_TLS_")) -}}
 {{- $cause := include "carillon.seesCluster" . | empty | ternary " An offline rendering generates none." "" -}}
 {{- fail (printf "the nodes have no certificate, so any pod that reaches them could join and read all data.%s For a new cluster, set nodeTls.secretName, or nodeTls.certManager.enabled and createCa. For one that already runs without TLS, set config.cluster.tls.allowPlaintext=true. See docs/kubernetes.md#encryption-between-nodes" $cause) -}}
 {{- end -}}

@@ -1,5 +1,6 @@
 package io.carillon.deploy;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -20,7 +21,6 @@ import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,7 +82,7 @@ final class NodeCertificatesIT {
     /** The release's nodes restart one by one, and must stay compatible meanwhile. */
     @Test
     void aReleaseThatRunsWithoutGoesOnWithoutOnceThatIsAllowed() throws IOException {
-        kubernetes.hasRelease();
+        kubernetes.runs(Chart.render());
 
         String error = assertThrows(IllegalStateException.class, this::upgrade).getMessage();
         String notes =
@@ -90,6 +90,14 @@ final class NodeCertificatesIT {
 
         assertTrue(error.contains("set config.cluster.tls.allowPlaintext=true"), error);
         assertTrue(notes.contains(WITHOUT), notes);
+    }
+
+    /** As helm diff does. It must not advise a release with certificates to allow plaintext. */
+    @Test
+    void aPreviewThatSeesNoObjectsIsNotRejected() throws IOException {
+        kubernetes.hasRelease();
+
+        assertDoesNotThrow(this::upgrade);
     }
 
     @ParameterizedTest
@@ -148,11 +156,12 @@ final class NodeCertificatesIT {
                 Files.writeString(
                         folder.resolve("v.yaml"),
                         "nodeTls: {generate: always}\nconfig: {cluster: {tls: {allowPlaintext: true}}}");
-        String rendered = Chart.render(values).objects().toString();
-        for (String expected :
-                List.of(SECRET, "allowPlaintext: true", "authority: /etc/carillon/nodes/ca.crt")) {
-            assertTrue(rendered.contains(expected), expected);
-        }
+        Chart chart = Chart.render(values);
+
+        assertTrue(chart.objects().toString().contains(SECRET));
+        PeerTlsConfig tls = NodePod.of(chart).config(folder).clusterTls().orElseThrow();
+        assertTrue(tls.allowPlaintext());
+        assertEquals(folder.resolve("nodes/ca.crt"), tls.authority());
     }
 
     /** Reads the generated certificates as the nodes' links do. */
