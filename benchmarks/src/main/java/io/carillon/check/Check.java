@@ -35,6 +35,7 @@ import io.carillon.check.stream.StreamWorkload;
 import io.carillon.nodes.Nodes;
 import io.carillon.nodes.Nodes.NodeSpec;
 import io.carillon.nodes.WorkFolder;
+import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.HarnessException;
 import io.carillon.testing.cluster.ClusterNode;
 import io.carillon.testing.cluster.Host;
@@ -153,6 +154,9 @@ final class Check {
         smallQueues = !options.noSmallQueues && recordsRejections;
         if (smallQueues) {
             settings.addAll(OverflowWorkload.SETTINGS);
+            if (options.allAccept(BrokerProcess.REPORT_REJECTIONS)) { // older releases always do
+                settings.add(BrokerProcess.REPORT_REJECTIONS);
+            }
             protectedQueue = options.ordersResends();
             if (protectedQueue) {
                 settings.addAll(OverflowWorkload.PROTECTED_SETTINGS);

@@ -310,7 +310,7 @@ final class CheckOptions {
         return allAccept("streams.check.filter=check");
     }
 
-    private boolean allAccept(String setting) {
+    boolean allAccept(String setting) {
         return accepts(program, setting)
                 && (otherProgram == null || accepts(otherProgram, setting));
     }

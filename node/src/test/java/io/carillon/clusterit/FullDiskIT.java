@@ -7,6 +7,7 @@ import io.carillon.e2e.broker.Names;
 import io.carillon.e2e.client.ClientOptions;
 import io.carillon.e2e.client.Message;
 import io.carillon.e2e.client.TestClient;
+import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.WithOwnNodes;
 import io.carillon.testing.cluster.Cluster;
 import io.carillon.testing.cluster.ClusterNode;
@@ -38,6 +39,7 @@ final class FullDiskIT {
                         "cluster.size=2",
                         "cluster.shards=4",
                         "cluster.replicas=2",
+                        BrokerProcess.REPORT_REJECTIONS,
                         Cluster.TOLERATE_STALLS);
         List<String> own = List.of("storage.diskFreeMin=1TiB");
         try (Cluster cluster =

@@ -10,6 +10,7 @@ import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.net.listen.BoundListener;
+import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.Carillonctl;
 import io.carillon.testing.ClientEvent;
 import io.carillon.testing.RawClient;
@@ -42,6 +43,7 @@ final class NearlyFullDiskTest {
                         "listeners.tcp.bind=127.0.0.1:0",
                         "http.bind=127.0.0.1:0",
                         "admin.bind=127.0.0.1:0",
+                        BrokerProcess.REPORT_REJECTIONS,
                         KEY + "=1TiB");
         try (Broker broker =
                         Broker.start(

@@ -22,6 +22,7 @@ final class DelayedTopicTest {
                     "delayed.enabled=true",
                     "delayed.maxDelay=1h",
                     "delayed.maxBytesPerUser=4KiB",
+                    "mqtt.publishTimeout=2s",
                     Node.ACL);
 
     @ParameterizedTest
@@ -75,10 +76,10 @@ final class DelayedTopicTest {
     }
 
     @Test
-    void mqtt5ReportsAnExceededQuota() throws IOException {
+    void aMessageOverTheQuotaIsNotAcknowledgedInMqtt5() throws IOException {
         Peer client = NODE.connect(MqttVersion.V5, "quota");
         client.send(overQuota(QoS.AT_LEAST_ONCE));
-        assertEquals(ReasonCode.QUOTA_EXCEEDED, client.expect(Puback.class).reason());
+        client.connection().expectClosed();
     }
 
     private static Publish overQuota(QoS qos) {

@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class QuorumLossTest {
     private static final int DEAD_SHARD = 0;
 
-    private final Simulation simulation = Simulation.ofSize(3, 7);
+    private final Simulation simulation =
+            Simulation.ofSize(3, 7, Map.of("listeners.tcp.disconnectOnRejection", "false"));
     private final List<SimNode> nodes = simulation.nodes();
 
     @ParameterizedTest

@@ -10,6 +10,7 @@ import io.carillon.simulation.world.SimNode;
 import io.carillon.simulation.world.Tuning;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -146,8 +147,13 @@ final class Simulation {
     }
 
     static Simulation ofSize(long seed, int count, long replaceAfterMillis) {
+        return ofSize(seed, count, Map.of("cluster.replaceAfter", replaceAfterMillis + "ms"));
+    }
+
+    static Simulation ofSize(long seed, int count, Map<String, String> settings) {
         Simulation simulation = new Simulation(seed, count);
-        simulation.set("cluster.replaceAfter", replaceAfterMillis + "ms");
+        simulation.set("cluster.replaceAfter", "0ms");
+        settings.forEach(simulation::set);
         simulation.found();
         simulation.nodes.forEach(SimNode::start);
         simulation.await("all nodes are ready", SETTLE_MILLIS_MAX, simulation::allReady);

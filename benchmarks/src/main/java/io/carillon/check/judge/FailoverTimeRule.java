@@ -20,6 +20,7 @@ final class FailoverTimeRule implements Rule {
     private static final Set<String> NODE_FAILURES =
             Set.of("kill", "pause", "disk-filled", "disk-corrupt", "disk-delayed");
     private static final String LATENCY = "latency";
+    private static final long REJECTION_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private static final class Outage {
         final Event.FaultBegan began;
@@ -122,6 +123,23 @@ final class FailoverTimeRule implements Rule {
         }
     }
 
+    /**
+     * Whether the message met an earlier fault that was allowed to cost the quorum. Its rejection
+     * ends the connection half a minute later, whatever happens meanwhile.
+     */
+    private boolean mayFollowEarlierRejection(Wait wait, Outage outage) {
+        return wait.response().equals(ClientWaits.ACKNOWLEDGEMENT)
+                && wait.fromNanos() < outage.began.nanos()
+                && outages.stream()
+                        .anyMatch(
+                                each ->
+                                        !each.isJudged()
+                                                && each.began.nanos() < outage.began.nanos()
+                                                && wait.fromNanos() - limitNanos < each.endedNanos
+                                                && wait.toNanos() - each.endedNanos
+                                                        < REJECTION_NANOS + limitNanos);
+    }
+
     @Override
     public void end() {
         waits.finish(nowNanos);
@@ -131,6 +149,7 @@ final class FailoverTimeRule implements Rule {
         for (Outage outage : judged) {
             late.stream()
                     .filter(wait -> outage.nanosOf(wait) > limitNanos)
+                    .filter(wait -> !mayFollowEarlierRejection(wait, outage))
                     .max(Comparator.comparingLong(outage::nanosOf))
                     .ifPresent(longest -> report(outage, longest));
         }

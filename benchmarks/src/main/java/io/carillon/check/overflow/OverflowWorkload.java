@@ -130,6 +130,7 @@ public final class OverflowWorkload implements AutoCloseable {
     }
 
     private void tick() {
+        producers.forEach(Producer::reconnectIfStalled);
         clients().forEach(BackgroundClient::connect);
         receivers.forEach(Receiver::process);
         if (ledger.isActive()) {

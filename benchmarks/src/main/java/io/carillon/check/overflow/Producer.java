@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 final class Producer extends BackgroundClient {
     private static final int INFLIGHT_MAX = 16;
     private static final int PACKET_ID_MAX = 65_535;
+
+    /** Longer than a nearly full queue delays an acknowledgement. */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(6);
 
     private final Ledger ledger;
     private final SmallQueue queue;
@@ -40,6 +44,7 @@ final class Producer extends BackgroundClient {
 
     private final Set<Integer> released = new LinkedHashSet<>();
     private int lastPacketId;
+    private long progressNanos;
 
     Producer(
             LoadContext context,
@@ -72,6 +77,15 @@ final class Producer extends BackgroundClient {
 
     boolean isIdle() {
         return unanswered.isEmpty() && released.isEmpty();
+    }
+
+    /** The broker would close the connection only half a minute after a rejection. */
+    void reconnectIfStalled() {
+        if (!isConnected() || unanswered.isEmpty()) {
+            progressNanos = context.nanos();
+        } else if (context.nanos() - progressNanos > PATIENCE_NANOS) {
+            drop();
+        }
     }
 
     void publish() {
@@ -120,6 +134,7 @@ final class Producer extends BackgroundClient {
         if (message == null) {
             return;
         }
+        progressNanos = context.nanos();
         if (reason.isError()) {
             context.record(
                     new Event.OfferRejected(

@@ -19,6 +19,7 @@ import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.node.HangingDiskNode;
 import io.carillon.storage.FileTree;
+import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.RawClient;
 import io.carillon.testing.RawConnection;
 import io.carillon.testing.UserClient;
@@ -269,7 +270,9 @@ final class AlertDrillsIT extends AccessFixture {
 
     @Test
     void theDiskIsFull() throws Exception {
-        start("storage.diskFreeMin=" + (folder.toFile().getTotalSpace() >> 20) + "MiB");
+        start(
+                "storage.diskFreeMin=" + (folder.toFile().getTotalSpace() >> 20) + "MiB",
+                BrokerProcess.REPORT_REJECTIONS);
         try (UserClient client = connect(null, null)) {
             drill.until("disk_full", full -> full == 1)
                     .repeat(20, () -> assertFalse(client.publishes("a", true)))
@@ -349,7 +352,7 @@ final class AlertDrillsIT extends AccessFixture {
 
     @Test
     void oneRejectedPublishWarnsWithoutPaging() throws Exception {
-        start("mqtt.retained.maxMessages=1", "cluster.shards=1");
+        start("mqtt.retained.maxMessages=1", "cluster.shards=1", BrokerProcess.REPORT_REJECTIONS);
         try (UserClient client = connect(null, null)) {
             assertTrue(client.publishes("a", true));
             drill.hold(10).quiet(10);
@@ -419,7 +422,7 @@ final class AlertDrillsIT extends AccessFixture {
 
     @Test
     void theStoreLosesItsDirectory() throws Exception {
-        start();
+        start(BrokerProcess.REPORT_REJECTIONS);
         ok("POST publish/a?qos=1&retain=true", "unflushed");
         drill.hold(6).quiet(6);
         Path store =

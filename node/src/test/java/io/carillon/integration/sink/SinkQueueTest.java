@@ -22,6 +22,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.testing.AdminCalls;
+import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.ClientEvent;
 import io.carillon.testing.ConnectRefused;
 import io.carillon.testing.RawClient;
@@ -52,6 +53,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class SinkQueueTest {
     private static final Message MESSAGE = Message.of(Topic.of("a/1"), new byte[] {'x'});
 
+    /** Just above the time for which a nearly full queue delays an acknowledgement. */
+    private static final String SHORT_REJECTIONS = "mqtt.publishTimeout=6s";
+
     @TempDir Path folder;
     @AutoClose private final WebService service = new WebService();
     @AutoClose private SinkNode node;
@@ -62,7 +66,7 @@ final class SinkQueueTest {
         List<String> settings =
                 new ArrayList<>(List.of("sinks.s.topics=a/#", "sinks.s.http.url=" + service.url()));
         Stream.of(more)
-                .map(each -> each.startsWith("auth.") ? each : "sinks.s." + each)
+                .map(each -> each.matches("(auth|listeners|mqtt)\\..*") ? each : "sinks.s." + each)
                 .forEach(settings::add);
         restart(settings.toArray(String[]::new));
     }
@@ -199,7 +203,7 @@ final class SinkQueueTest {
 
     @Test
     void aFullQueueAcknowledgesNothingThatItDoesNotHave() throws Exception {
-        start("queue.maxMessages=20");
+        start("queue.maxMessages=20", BrokerProcess.REPORT_REJECTIONS, SHORT_REJECTIONS);
         pause();
         for (int i = 0; i < 19; i++) {
             node.publish("a/1", "early");
@@ -285,7 +289,7 @@ final class SinkQueueTest {
 
     @Test
     void subscribersGetAMessageOnceThatAFullSinkRefusedSeveralTimes() throws Exception {
-        start("queue.maxMessages=1");
+        start("queue.maxMessages=1", SHORT_REJECTIONS);
         pause();
         node.publish("a/1", "filler");
         RawClient reader = node.connect("reader", MqttVersion.V5);

@@ -28,6 +28,10 @@ final class CellSettings {
         all.put("mqtt.queue.policy", "reject-new");
         all.put("mqtt.sparkplugAware", cell.entry() == Entry.SPARKPLUG);
         all.put("delayed.enabled", true);
+        all.put("listeners.tcp.disconnectOnRejection", false); // MQTT 3.x covers the default
+        if (!cell.entry().version.hasProperties()) {
+            all.put("mqtt.publishTimeout", "7s"); // ends a connection that has a rejection
+        }
         if (cell.hasProvenance()) {
             all.put("provenance.filters", filter);
         }

@@ -41,7 +41,7 @@ final class Fixture {
 
     private static final boolean TRACE = Boolean.getBoolean("carillon.trace");
     private static final long STEP_MILLIS = 10;
-    private static final long TIMEOUT_MILLIS = 25_000;
+    private static final long TIMEOUT_MILLIS = 45_000;
 
     final Cell cell;
     final Testbed nodes;

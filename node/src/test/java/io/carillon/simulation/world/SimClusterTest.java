@@ -42,6 +42,8 @@ import org.junit.jupiter.api.Test;
 /** Each fault and operation of the simulator has its effect on the real broker. */
 @Tag("slow")
 class SimClusterTest {
+    private static final String DISCONNECTS = "listeners.tcp.disconnectOnRejection";
+
     private final World world = new World(1);
     private final SimCluster cluster = new SimCluster(world);
 
@@ -150,7 +152,15 @@ class SimClusterTest {
     void onlyAQuorumOfFullDisksRejectsMessages() {
         List<SimNode> nodes = cluster.nodes();
         for (int i = 0; i < 3; i++) {
-            cluster.add(Map.of("cluster.enabled", "true", "cluster.shards", "4")).start();
+            cluster.add(
+                            Map.of(
+                                    "cluster.enabled",
+                                    "true",
+                                    "cluster.shards",
+                                    "4",
+                                    DISCONNECTS,
+                                    "false"))
+                    .start();
         }
         await(() -> nodes.stream().allMatch(SimNode::isReady));
         Probe client = new Probe(nodes.getLast(), "c", null);
@@ -452,7 +462,7 @@ class SimClusterTest {
     }
 
     private SimNode standalone() {
-        SimNode node = cluster.add(Map.of());
+        SimNode node = cluster.add(Map.of(DISCONNECTS, "false"));
         node.start();
         await(node::isReady);
         return node;

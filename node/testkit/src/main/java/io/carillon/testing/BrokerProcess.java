@@ -20,6 +20,9 @@ public final class BrokerProcess extends ManagedProcess {
     /** For tests that check the reason code of a temporary refusal. */
     public static final String REPORT_REFUSALS = "mqtt.temporaryRefusal=connack";
 
+    /** For tests that check the reason code of a temporarily rejected message. */
+    public static final String REPORT_REJECTIONS = "listeners.tcp.disconnectOnRejection=false";
+
     /** JVM options that minimize the CPU time of a process that lives for seconds. */
     public static final String SHORT_LIFE =
             "-Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions"
