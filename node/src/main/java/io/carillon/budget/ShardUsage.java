@@ -8,7 +8,8 @@ import java.util.List;
  * @param peakBytes the highest sum of its debts in the last minute or two
  * @param sharesBytes the stored size of the guaranteed shares of the queues that borrow
  * @param reservedBytes the shard's part of the streams' reservations, used or not
- * @param queues the whole sizes on disk of the large queues, whether they borrow or not
+ * @param queues the whole sizes on disk of the large queues, whether they borrow or not, and of the
+ *     retained messages
  */
 public record ShardUsage(
         int shard,

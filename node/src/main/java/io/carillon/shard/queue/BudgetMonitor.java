@@ -1,6 +1,7 @@
 package io.carillon.shard.queue;
 
 import io.carillon.budget.Debt;
+import io.carillon.budget.Density;
 import io.carillon.budget.DiskBudget;
 import io.carillon.budget.Outlook;
 import io.carillon.budget.RecentPeak;
@@ -11,12 +12,14 @@ import io.carillon.session.DropRecord;
 import io.carillon.session.DurableSession;
 import io.carillon.session.QueueLimits;
 import io.carillon.shard.evict.EvictedSessions;
+import io.carillon.shard.retained.store.RetainedMessages;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.Loan;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Footprint;
+import io.carillon.storage.Space;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -39,13 +42,18 @@ public final class BudgetMonitor {
      */
     private static final int FIRST_IN_LINE = 8;
 
+    /** A shard's retained messages count from this size on, so that a few cause no rounds. */
+    private static final long RETAINED_BYTES_MIN = 4 << 20;
+
     private final ShardContext shard;
     private final EvictedSessions evicted;
     private final DiskBudget budget;
     private final CutBack cutBack;
     private final History history;
     private final RecentPeak peak = new RecentPeak();
+    private final Density retainedDensity = new Density();
     private boolean scheduled;
+    private boolean reported;
     private int nextRead;
     private long sampledMillis;
 
@@ -75,7 +83,8 @@ public final class BudgetMonitor {
         int loans = shard.loans().all().size();
         if (!scheduled
                 && (loans > 0
-                        || peak.bytes() > 0
+                        || reported
+                        || retainedBytes() > RETAINED_BYTES_MIN
                         || history.reservedBytes() > 0
                         || !history.debts().isEmpty())) {
             scheduled = true;
@@ -86,6 +95,7 @@ public final class BudgetMonitor {
 
     /** Withdraws this shard's loans from the budget when the leadership ends. */
     public void forget() {
+        reported = false;
         budget.remove(shard.number());
         shard.loans().setProtectedFill(0);
     }
@@ -115,10 +125,11 @@ public final class BudgetMonitor {
                         debts,
                         wholeSizes(all));
         ShardBudget limits = budget.update(usage);
+        reported = true;
         show(line, limits);
         trim(all, line, limits);
         history.cutBack(limits);
-        if (usage.peakBytes() + usage.reservedBytes() == 0 && all.isEmpty()) {
+        if (usage.peakBytes() + usage.reservedBytes() == 0 && usage.queues().isEmpty()) {
             forget();
         }
         tick();
@@ -165,12 +176,7 @@ public final class BudgetMonitor {
                                     Keys.of(loan.session),
                                     Keys.of(loan.session + 1));
         }
-        Footprint blocks =
-                shard.store()
-                        .footprint(
-                                Spaces.MESSAGES,
-                                Keys.shard(shard.number()),
-                                Keys.shard(shard.number() + 1));
+        Footprint blocks = footprint(Spaces.MESSAGES);
         long shared = shard.loans().all().stream().mapToLong(Loan::sharedBytesMax).sum();
         for (Loan loan : loans) {
             Footprint part = blocks.times((double) loan.sharedBytesMax() / Math.max(1, shared));
@@ -203,14 +209,39 @@ public final class BudgetMonitor {
                 .toList();
     }
 
-    private static List<Debt> wholeSizes(List<Loan> loans) {
-        return group(
-                loans.stream()
-                        .map(Loan::whole)
-                        .sorted(
-                                Comparator.comparing(Debt::kind)
-                                        .thenComparingLong(debt -> -debt.bytes()))
-                        .toList());
+    private long retainedBytes() {
+        return shard.ownRetained().totals().bytes();
+    }
+
+    /**
+     * Retained messages count as a protected queue, so that abandoned queues make room for them.
+     */
+    private List<Debt> wholeSizes(List<Loan> loans) {
+        List<Debt> sizes =
+                group(
+                        loans.stream()
+                                .map(Loan::whole)
+                                .sorted(
+                                        Comparator.comparing(Debt::kind)
+                                                .thenComparingLong(debt -> -debt.bytes()))
+                                .toList());
+        long retained = retainedBytes();
+        if (retained > RETAINED_BYTES_MIN) {
+            retainedDensity.update(footprint(RetainedMessages.SPACE), retained, shard.now());
+            sizes.add(
+                    new Debt(
+                            Debt.Kind.PROTECTED_QUEUE,
+                            0,
+                            1,
+                            retainedDensity.stored(retained - RETAINED_BYTES_MIN),
+                            0));
+        }
+        return sizes;
+    }
+
+    private Footprint footprint(Space space) {
+        return shard.store()
+                .footprint(space, Keys.shard(shard.number()), Keys.shard(shard.number() + 1));
     }
 
     private static List<Debt> group(List<Debt> line) {

@@ -16,6 +16,7 @@ import io.carillon.simulation.random.history.Timeline;
 import io.carillon.simulation.random.plan.Plan;
 import io.carillon.simulation.world.SimNode;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -114,6 +115,29 @@ class FreeSpaceTest {
         run.world.pass(3_000);
         assertTrue(
                 publish(run.newMessage("images", QoS.AT_LEAST_ONCE, IMAGE_BYTES)).isAcknowledged());
+    }
+
+    @Test
+    void retainedMessagesDisplaceAnAbandonedQueueAndAreThenRejected() {
+        start(1, "queue", "auto", true);
+        for (int scan = 0; scan < 60; scan++) {
+            publish(run.newMessage("scans", QoS.AT_LEAST_ONCE, IMAGE_BYTES));
+        }
+        run.world.pass(3_000);
+        leave(run.nodes.getFirst(), 16 << 20);
+        int retained = 0;
+        while (retain("maps/" + retained).isAcknowledged()) {
+            retained++;
+        }
+        assertTrue(retained * IMAGE_BYTES > 22 << 20, "retained: " + retained);
+        assertTrue(retain("maps/0").isAcknowledged());
+    }
+
+    private Published retain(String topic) {
+        run.world.pass(500);
+        Published map = run.newMessage(topic, QoS.AT_LEAST_ONCE, IMAGE_BYTES);
+        map.retain = true;
+        return publish(map);
     }
 
     /** Waits until the message is acknowledged or rejected. */
