@@ -3,8 +3,8 @@ package io.carillon.session;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Topic;
 import java.util.LinkedHashMap;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.Objects;
 
 /**
  * The topics of the retained wills that a client got from before its connection. While it was
@@ -14,16 +14,14 @@ import org.jspecify.annotations.Nullable;
 public final class BacklogWills {
     private static final int TOPICS_MAX = 16_384;
 
-    /** A topic, and the fingerprint of the last message that the client got on it. */
-    public record LastSent(Topic topic, long fingerprint) {
-        public boolean is(Message message) {
-            return fingerprint == RefusedPublishes.fingerprint(message);
-        }
-    }
-
+    /** The fingerprint of the last message that the client got on each topic. */
     private final LinkedHashMap<Topic, Long> topics = new LinkedHashMap<>(2);
+
     private long backlogEndSeq;
     private boolean overflowed;
+
+    /** True while some of the topics are being read. */
+    public boolean comparing;
 
     /** Notes a will. The entries before {@code endSeq} may include later messages of its topic. */
     void add(Message will, long endSeq) {
@@ -39,8 +37,7 @@ public final class BacklogWills {
         topics.computeIfPresent(message.topic(), (_, _) -> RefusedPublishes.fingerprint(message));
     }
 
-    /** The client gets the topic's current value in another way. */
-    public void forget(Topic topic) {
+    void forget(Topic topic) {
         topics.remove(topic);
     }
 
@@ -63,8 +60,20 @@ public final class BacklogWills {
         return true;
     }
 
-    public @Nullable LastSent poll() {
-        Map.Entry<Topic, Long> first = topics.pollFirstEntry();
-        return first == null ? null : new LastSent(first.getKey(), first.getValue());
+    /**
+     * Returns the next topics to compare. They move to the end, and stay until they are forgotten.
+     */
+    public List<Topic> next(int max) {
+        List<Topic> next = topics.keySet().stream().limit(max).toList();
+        next.forEach(topic -> topics.putLast(topic, Objects.requireNonNull(topics.get(topic))));
+        return next;
+    }
+
+    /**
+     * Whether its topic is still to be compared, and the client's last message there was another.
+     */
+    public boolean lacks(Message current) {
+        Long last = topics.get(current.topic());
+        return last != null && last != RefusedPublishes.fingerprint(current);
     }
 }

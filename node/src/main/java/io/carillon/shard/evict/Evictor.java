@@ -219,7 +219,9 @@ public final class Evictor {
     }
 
     private static boolean isIdle(Client client) {
+        DurableSession session = client.requireSubscriber().session();
         return (client.feed == null || client.feed.isEvictable())
-                && !client.requireSubscriber().session().inbound().isRouting();
+                && !session.inbound().isRouting()
+                && session.outbox().backlogWills() == null;
     }
 }

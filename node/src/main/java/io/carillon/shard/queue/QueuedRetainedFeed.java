@@ -4,11 +4,8 @@ import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
-import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.ReplayCursor;
 import io.carillon.record.RetainedRow;
-import io.carillon.session.BacklogWills;
-import io.carillon.session.BacklogWills.LastSent;
 import io.carillon.session.DurableSession;
 import io.carillon.session.Effects;
 import io.carillon.session.MessageKind;
@@ -24,7 +21,6 @@ import io.carillon.shard.state.Client;
 import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ReplayProgress;
 import io.carillon.shard.state.ShardContext;
-import io.carillon.topic.TopicSets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -77,9 +73,6 @@ public final class QueuedRetainedFeed implements Client.Feed {
         boolean needsConsumer;
         boolean followsSuback;
 
-        /** Set while the look-up of a will's topic has not found a retained message. */
-        @Nullable LastSent afterWill;
-
         Pass(Lookup lookup, ReplayScan scan) {
             this.lookup = lookup;
             this.scan = scan;
@@ -112,10 +105,7 @@ public final class QueuedRetainedFeed implements Client.Feed {
     public static @Nullable QueuedRetainedFeed pending(
             ShardContext shard, Client client, SendScheduler scheduler) {
         DurableSession session = client.session;
-        return session == null
-                        || (client.feed == null
-                                && session.replays().isEmpty()
-                                && session.outbox().backlogWills() == null)
+        return session == null || (client.feed == null && session.replays().isEmpty())
                 ? null
                 : of(shard, client, session, scheduler);
     }
@@ -219,27 +209,18 @@ public final class QueuedRetainedFeed implements Client.Feed {
     @Override
     public void seen(Topic topic) {
         progress.supersede(topic);
-        forgetWill(topic);
         int max =
                 busy || writer.hasConsumer() ? RetainedLookups.TOPICS_MAX : SUPERSEDED_OFFLINE_MAX;
         outdated |= !lookups.supersede(topic, max);
     }
 
-    private void forgetWill(Topic topic) {
-        BacklogWills wills = session.outbox().backlogWills();
-        if (wills != null) {
-            wills.forget(topic);
-        }
-    }
-
     @Override
     public void missed(Message update) {
-        forgetWill(update.topic());
         outdated |= lookups.isSuperseded(update.topic());
         lookups.missed(update, session.subscriptions().values(), this::restart);
     }
 
-    private void restart(Subscription subscription) {
+    void restart(Subscription subscription) {
         stop(subscription.filter().text());
         progress.restart(subscription.filter().text());
         lookups.add(subscription);
@@ -259,7 +240,6 @@ public final class QueuedRetainedFeed implements Client.Feed {
                 && unconfirmed.isEmpty()
                 && subacks.isEmpty()
                 && !lookups.hasMissed()
-                && session.outbox().backlogWills() == null
                 && (pass == null || !pass.lookup.missed());
     }
 
@@ -273,10 +253,7 @@ public final class QueuedRetainedFeed implements Client.Feed {
             if (current != null || unconfirmed.isEmpty()) {
                 acknowledge();
             }
-            if (current == null
-                    && lookups.isEmpty()
-                    && unconfirmed.isEmpty()
-                    && session.outbox().backlogWills() == null) {
+            if (current == null && lookups.isEmpty() && unconfirmed.isEmpty()) {
                 client.feed = null;
             }
             return;
@@ -323,38 +300,8 @@ public final class QueuedRetainedFeed implements Client.Feed {
         if (next != null) {
             pass = new Pass(next, new ReplayScan(shard.retained(), next.filter()));
             outdated |= next.missed();
-            return pass;
         }
-        BacklogWills wills = session.outbox().backlogWills();
-        return wills != null && wills.isDue(session.outbox()) ? beginAfterWill(wills) : null;
-    }
-
-    private @Nullable Pass beginAfterWill(BacklogWills wills) {
-        if (wills.takeOverflow()) {
-            session.subscriptions().values().stream()
-                    .filter(each -> each.wantsRetained(true))
-                    .toList()
-                    .forEach(this::restart);
-            return begin();
-        }
-        for (LastSent last = wills.poll(); last != null; last = wills.poll()) {
-            String topic = last.topic().name();
-            for (Subscription each : session.subscriptions().values()) {
-                if (!each.filter().isShared()
-                        && TopicSets.matches(each.filter().pattern(), topic)) {
-                    TopicFilter exact = TopicFilter.of(topic);
-                    pass =
-                            new Pass(
-                                    new Lookup(each, exact, true),
-                                    new ReplayScan(shard.retained(), exact));
-                    pass.afterWill = last;
-                    lookups.clearSuperseded(exact);
-                    outdated = true;
-                    return pass;
-                }
-            }
-        }
-        return null;
+        return pass;
     }
 
     private boolean hasRoom(Pass current) {
@@ -433,20 +380,10 @@ public final class QueuedRetainedFeed implements Client.Feed {
         }
     }
 
-    /** Whether the client has got this value since the will, or gets it from its queue. */
-    private boolean hasFollowedWill(Pass current, RetainedRow row) {
-        LastSent last = current.afterWill;
-        current.afterWill = null;
-        return last != null
-                && (last.is(row.message())
-                        || writer.qos(row, current.lookup.subscription()).acknowledged());
-    }
-
     /** Returns false if the row has to wait; it is read again then. */
     private boolean queue(Pass current, RetainedRow row) {
         Topic topic = row.message().topic();
-        if (hasFollowedWill(current, row)
-                || lookups.isSuperseded(topic)
+        if (lookups.isSuperseded(topic)
                 || !ReplayProgress.owes(cursor(current), topic)
                 || !writer.wants(row)) {
             return true;
@@ -468,7 +405,6 @@ public final class QueuedRetainedFeed implements Client.Feed {
                         || qos.acknowledged()
                         || subscription.options().retainAsPublished();
         writer.add(message, qos, retain, subscription.identifier(), MessageKind.RETAINED);
-        forgetWill(topic);
         if (shard.settings().isClustered() && client.kind() == QueueKind.CLIENT) {
             shard.replays().add(client.id, message);
         }
@@ -481,14 +417,8 @@ public final class QueuedRetainedFeed implements Client.Feed {
         pass = null;
         if (current.scan.hasGaps()) {
             lookups.postpone(current.lookup, millis -> shard.schedule(millis, this::retry));
-            return;
-        }
-        move(current, null);
-        LastSent last = current.afterWill;
-        if (last != null
-                && !last.is(current.lookup.deletion())
-                && !lookups.isSuperseded(last.topic())) {
-            missed(current.lookup.deletion());
+        } else {
+            move(current, null);
         }
     }
 
@@ -514,7 +444,12 @@ public final class QueuedRetainedFeed implements Client.Feed {
     /** The client gets this publication, so a replay must not follow it with an older value. */
     static void noteDelivered(
             ShardContext shard, SendScheduler scheduler, Publication publication, Client client) {
-        Client.Feed feed = publication.retain() ? pending(shard, client, scheduler) : null;
+        DurableSession session = client.session;
+        if (!publication.retain() || session == null) {
+            return;
+        }
+        session.outbox().hasCurrentValue(publication.message().topic());
+        Client.Feed feed = pending(shard, client, scheduler);
         if (feed != null) {
             feed.seen(publication.message().topic());
         }

@@ -119,6 +119,9 @@ public final class SendScheduler {
             shard.journal().defer(() -> settle(client, session));
         }
         client.requireSubscriber().updateStalled(shard);
+        if (session.outbox().backlogWills() != null) {
+            new WillRepair(shard, client, session, this).resume();
+        }
         resumeReplay(client);
     }
 
