@@ -89,7 +89,7 @@ final class TemporaryRejectionTest {
         broker.pass(20_000);
         client.send(publish("jobs", "1", AT_LEAST_ONCE, 1));
         complete(FULL);
-        broker.pass(24_500);
+        broker.pass(14_500);
         client.expectOpen();
         broker.pass(1_000);
         client.expectClosed();

@@ -45,11 +45,11 @@ final class RejectedMessages extends Timeouts.Entry {
 
     /**
      * A connection lasts at least one period, which limits the rate of reconnects. An older one
-     * waits slightly less, because a full queue may already have delayed the rejection.
+     * waits half a period, so that a brief condition is over when its client retransmits.
      */
     static long delayMillis(long publishTimeoutMillis, long connectedMillis) {
         long period = Math.min(publishTimeoutMillis, PERIOD_MILLIS_MAX);
-        return period - Math.clamp(connectedMillis, 0, period / 6);
+        return period - Math.clamp(connectedMillis, 0, period / 2);
     }
 
     void add(int packetId, QoS qos, String topic) {

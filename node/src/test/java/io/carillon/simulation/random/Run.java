@@ -286,7 +286,7 @@ final class Run {
         String what = "a healthy quorum serves every client";
         long millis = recoveryMillis() + clients.lagMillis();
         run.trace.add("waiting until", what);
-        if (!run.world.passUntil(millis, served)) {
+        if (!passUntil(millis, served)) {
             List<String> waiting = clients.waiting();
             await(what, millis, served);
             if (!run.findings.hasFailed()) {
@@ -447,13 +447,31 @@ final class Run {
         }
     }
 
+    /**
+     * Waits longer while rejected messages await a reconnect, as long as each reconnect leaves
+     * fewer of them. A small queue accepts only its capacity each time.
+     */
+    private boolean passUntil(long millis, BooleanSupplier condition) {
+        long before = Long.MAX_VALUE;
+        for (long wait = millis;
+                !run.world.passUntil(wait, condition);
+                wait = run.settings.rejectionMillis() + millis) {
+            long left = clients.awaitingRetransmission();
+            if (left == 0 || left >= before) {
+                return false;
+            }
+            before = left;
+        }
+        return true;
+    }
+
     private void await(String what, BooleanSupplier condition) {
         await(what, recoveryMillis(), condition);
     }
 
     private void await(String what, long millis, BooleanSupplier condition) {
         run.trace.add("waiting until", what);
-        if (!run.world.passUntil(millis, condition)) {
+        if (!passUntil(millis, condition)) {
             run.findings.report(
                     faults.withBadStore().isEmpty() ? Check.LIVENESS : Check.DISK_RECOVERY,
                     "timed out before",

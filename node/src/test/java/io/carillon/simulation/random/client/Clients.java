@@ -83,6 +83,29 @@ public final class Clients {
         return all.stream().allMatch(Client::isServed);
     }
 
+    /** The messages in flight on connections that may have a rejection without a reason code. */
+    public long awaitingRetransmission() {
+        return all.stream()
+                .filter(
+                        each ->
+                                each.isConnected()
+                                        && run.settings.rejectsByClosing(each.options.version))
+                .map(
+                        each ->
+                                each.connection()
+                                        .pendingAt(run.now())
+                                        .filter(it -> it.message != null)
+                                        .toList())
+                .filter(pending -> pending.stream().anyMatch(this::mayBeRejected))
+                .mapToLong(List::size)
+                .sum();
+    }
+
+    private boolean mayBeRejected(Request request) {
+        return (request.message != null && run.mayMeetFullQueue(request.message))
+                || run.faultPeriods.touch(request.sentAt, request.sentAt + 2_000);
+    }
+
     /** How long transfers on slow links and to slow clients may outlast the faults. */
     public long lagMillis() {
         return all.stream()
