@@ -63,7 +63,7 @@ final class DefaultsTest {
             auth.http.maxCacheEntries 10000
             auth.http.maxCalls 256
             auth.http.noAnswer DENY
-            auth.http.reusablePasswords false
+            auth.http.reusablePasswords true
             auth.http.timeout 3000
             auth.jwt.absentGroups UNKNOWN
             auth.jwt.clockSkew 30000

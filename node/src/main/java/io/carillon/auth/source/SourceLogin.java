@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A login that an external source (a service or database) has accepted, and its rechecks. A source
- * rejects a used one-time password just like a deleted account, so a rejection withdraws the login
- * only if the password is known to be reusable, or an operator named the user.
+ * rejects a used one-time password just like a deleted account. So with {@code reusablePasswords}
+ * off, a rejection withdraws the login only if its password has worked twice, or an operator named
+ * the user.
  */
 @AnyThread
 public final class SourceLogin implements Proof {
@@ -49,6 +50,7 @@ public final class SourceLogin implements Proof {
     private volatile long checkedAt;
     private volatile Password password;
     private volatile boolean wasSuperuser;
+    private volatile boolean repeated;
     private volatile @Nullable String withdrawn;
 
     // Describes the current run of rechecks that got a bare 404.
@@ -76,8 +78,9 @@ public final class SourceLogin implements Proof {
         rules = answer.rules();
         checkedAt = accepted.askedAt();
         wasSuperuser = answer.isSuperuser();
+        repeated = accepted.repeats() > 0 || login.password() == null;
         password =
-                recheck.reusablePasswords() || accepted.repeats() > 0 || login.password() == null
+                recheck.reusablePasswords() || repeated
                         ? Password.REUSABLE
                         : Password.UNTESTED;
         confirmation = cached && recheck.intervalMillis() > 0 ? null : DONE;
@@ -202,9 +205,13 @@ public final class SourceLogin implements Proof {
             answer = latest;
             rules = latest.rules();
             wasSuperuser |= latest.isSuperuser();
+            repeated = true;
             password = Password.REUSABLE;
         } else if (password == Password.REUSABLE || named) {
-            withdrawn = source().path() + " no longer accepts its login (" + latest.detail() + ")";
+            withdrawn = source().path() + " no longer accepts its login (" + latest.detail() + ")"
+                    + (repeated || named
+                            ? ""
+                            : "; if clients have one-time passwords, set its reusablePasswords to false");
             rules = SourceRules.always(false, withdrawn);
         } else {
             password = Password.USED_UP;

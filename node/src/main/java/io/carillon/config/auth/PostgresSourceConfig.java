@@ -121,16 +121,7 @@ public record PostgresSourceConfig(
                                                 source.get(BASE64_SALT))));
     }
 
-    /** False if the login may consume a one-time password: by changing rows, or in a function. */
-    boolean onlyReadsHash() {
-        return login.filter(
-                        query ->
-                                !query.fields().contains("password")
-                                        && query.source()
-                                                .matches(
-                                                        "(?is)select\\b.*\\bfrom\\s+[\\w.\"]++(?!\\s*\\().*"))
-                .isPresent();
-    }
+    
 
     @Override
     public Optional<List<String>> loginFields() {

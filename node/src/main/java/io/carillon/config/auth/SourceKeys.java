@@ -96,14 +96,9 @@ public final class SourceKeys {
                     "Maximum entries in each of the two caches; each rule counts as one. With auto, the sources share one entry per 2 KiB of heap, and each has at least 50,000");
     private static final Key<Long> LOGIN_RECHECK = loginRecheck(KEYS, "authSources.*");
     static final String REUSABLE_PASSWORDS_TEXT =
-            "No client has a one-time password, so a rejected recheck always disconnects";
+            "A rejected recheck always disconnects the client. Set false if clients have one-time passwords";
     private static final Key<Boolean> REUSABLE_PASSWORDS =
-            KEYS.optional(
-                    "authSources.*.reusablePasswords",
-                    Types.BOOLEAN,
-                    "true",
-                    REUSABLE_PASSWORDS_TEXT
-                            + ". Defaults to true only for a loginQuery that reads a hash from a table");
+            KEYS.of("authSources.*.reusablePasswords", Types.BOOLEAN, "true", REUSABLE_PASSWORDS_TEXT);
     private static final Key<Boolean> SUPERUSERS_OF_ALL_LOGINS =
             KEYS.of(
                     "authSources.*.superusersOfAllLogins",
@@ -226,10 +221,7 @@ public final class SourceKeys {
                         source.get(SUPERUSERS_OF_ALL_LOGINS),
                         new SourceConfig.Recheck(
                                 source.get(LOGIN_RECHECK),
-                                source.find(REUSABLE_PASSWORDS)
-                                        .orElse(
-                                                backend instanceof PostgresSourceConfig postgres
-                                                        && postgres.onlyReadsHash()))));
+                                source.get(REUSABLE_PASSWORDS))));
     }
 
     public static boolean anyAuthenticates(Values values) {

@@ -125,9 +125,7 @@ public record WebhookConfig(
     private static final Key<Long> LOGIN_RECHECK = SourceKeys.loginRecheck(KEYS, "auth.http");
     private static final Key<Boolean> REUSABLE_PASSWORDS =
             KEYS.of(
-                    "auth.http.reusablePasswords",
-                    Types.BOOLEAN,
-                    "false",
+                    "auth.http.reusablePasswords", Types.BOOLEAN, "true",
                     SourceKeys.REUSABLE_PASSWORDS_TEXT);
 
     /** Empty without a URL. */

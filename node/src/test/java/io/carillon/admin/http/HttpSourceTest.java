@@ -260,8 +260,8 @@ final class HttpSourceTest extends AccessFixture {
                     ctl.run("explain", "--from", "c1", "-c", "c1", "-t", "fresh")
                             .contains("authSources.old allows it"));
             command("authSources.old allows it", "acl check -u ann publish other");
-            service = _ -> "403 ";
-            assertTrue(ann.publishes("a"));
+            service = request -> request.startsWith("/user") ? "200 " : "403 ";
+assertTrue(ann.publishes("a"));
             ctl.expect(1, "publish +deny", "auth-source", "test", "old", "--publish", "a");
             command("invalidate +ok", "auth-source invalidate");
             assertFalse(ann.publishes("a"));

@@ -1,5 +1,8 @@
 package io.carillon.simulation.access;
 
+import java.util.stream.IntStream;
+import java.util.HashMap;
+import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -32,6 +35,14 @@ final class DecisionLifetimeTest {
     @BeforeEach
     void start(@TempDir Path directory) throws IOException {
         bench = new AccessBench(directory, false, SimAuthService.SETTINGS);
+        service = bench.nodes.authService();
+        service.logins = _ -> ALLOW;
+    }
+
+    private void startWithOneTimePasswords(Path directory) throws IOException {
+        Map<String, String> settings = new HashMap<>(SimAuthService.SETTINGS);
+        settings.put("authSources.sim.reusablePasswords", "false");
+        bench = new AccessBench(directory, false, settings);
         service = bench.nodes.authService();
         service.logins = _ -> ALLOW;
     }
@@ -115,7 +126,8 @@ final class DecisionLifetimeTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aOneTimePasswordHoldsUntilItsUserIsNamed(boolean superuser) {
+    void aOneTimePasswordHoldsUntilItsUserIsNamed(boolean superuser, @TempDir Path directory) throws IOException {
+        startWithOneTimePasswords(directory);
         AtomicInteger uses = new AtomicInteger();
         service.logins =
                 request ->
@@ -165,7 +177,27 @@ final class DecisionLifetimeTest {
     }
 
     @Test
-    void anAccountThatIsDeletedSoonAfterItsLoginIsDisconnected() {
+    void accountsThatAreDeletedBeforeTheirFirstRecheckAreDisconnected() {
+        List<AccessBench.Reader> fleet = IntStream.range(0, 40).mapToObj(i -> withPassword("pump-" + i)).toList();
+        service.logins = _ -> DENY;
+        invalidate(null);
+        bench.run(5_000);
+        assertTrue(fleet.stream().noneMatch(AccessBench.Reader::isOpen));
+    }
+
+    @Test
+    void byDefaultAOneTimePasswordLastsUntilTheFirstRecheck() {
+        AccessBench.Reader reader = withPassword("ann");
+        service.logins = _ -> DENY;
+        IntStream.range(0, 3).forEach(_ -> bench.run(95_000));
+        assertTrue(receives(reader));
+        IntStream.range(0, 3).forEach(_ -> bench.run(105_000));
+        assertFalse(reader.isOpen());
+    }
+
+    @Test
+    void besideOneTimePasswordsAnAccountThatIsDeletedSoonAfterItsLoginIsDisconnected(@TempDir Path directory) throws IOException {
+        startWithOneTimePasswords(directory);
         AccessBench.Reader reader = withPassword("ann");
         bench.run(10_000);
         service.logins = _ -> DENY;
