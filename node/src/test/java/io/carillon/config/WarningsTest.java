@@ -70,9 +70,9 @@ final class WarningsTest {
     }
 
     @Test
-    void ofAnIssuerWhoseCallersChooseTheAudience() throws Exception {
+    void noneOfAnOpenIssuerOnceItHasTheClaimsThatItNeeds() throws Exception {
         String yaml = "auth: {jwt: {issuer: 'https://kubernetes.default.svc', audience: mqtt}}";
-        assertTrue(Configs.read(yaml).warnings().getFirst().contains("auth.jwt.requiredClaims"));
+        assertTrue(Configs.problems(yaml).getFirst().contains("auth.jwt.requiredClaims"));
         assertEquals(List.of(), Configs.read(yaml, "auth.jwt.requiredClaims=sub=app").warnings());
     }
 

@@ -46,6 +46,7 @@ public final class IssuerKeys {
             read(SECTION.name() + "." + name, values, problems).ifPresent(all::add);
         }
         requireUnambiguous(all, problems);
+        all.forEach(each -> each.whyOpenToStrangers().ifPresent(problems::add));
         return List.copyOf(all);
     }
 

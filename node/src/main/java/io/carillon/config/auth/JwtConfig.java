@@ -64,18 +64,31 @@ public record JwtConfig(
         return introspection.flatMap(IntrospectionConfig::jwts).orElse(false);
     }
 
+    /** Why the provider's tokens for other applications or accounts would log in, if they would. */
+    Optional<String> whyOpenToStrangers() {
+        if (!requirements.claims().isEmpty()) {
+            return Optional.empty();
+        }
+        String anyToken = "; " + key("requiredClaims") + "=sub accepts them all";
+        if (issuer.filter(OPEN_ISSUER.asPredicate()).isPresent()) {
+            return Optional.of(
+                    "any account or workload of %s can request a token for any audience: set %s to accept only yours%s"
+                            .formatted(issuer.orElseThrow(), key("requiredClaims"), anyToken));
+        }
+        boolean ofProvider = keys.filter(each -> each instanceof PublicKeys.Url url && url.discovered()).isPresent();
+        return ofProvider && audiences.isEmpty() && requirements.scopes().isEmpty()
+                ? Optional.of(
+                        "the provider also issues tokens for other applications: set %s to accept only those for this broker%s"
+                                .formatted(key("audience"), anyToken))
+                : Optional.empty();
+    }
+
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         if (audiences.isEmpty()) {
             warnings.add(
                     key("audience")
                             + " is not set: tokens issued for other services are also accepted");
-        } else if (requirements.claims().isEmpty()
-                && issuer.filter(OPEN_ISSUER.asPredicate()).isPresent()) {
-            warnings.add(
-                    "any account or workload of %s can request a token for %s: set %s to accept only yours"
-                            .formatted(
-                                    issuer.orElseThrow(), key("audience"), key("requiredClaims")));
         }
         if (!algorithms.isEmpty()
                 && introspection.filter(each -> each.jwts().isEmpty()).isPresent()) {
