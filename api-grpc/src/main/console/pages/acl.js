@@ -4,7 +4,7 @@
 import { call, may } from '../api.js';
 import { badge, count, name, visible } from '../parts/format.js';
 import { choice, field, form, QOS } from '../parts/forms.js';
-import { reviewChange } from '../parts/impact.js';
+import { committed, reviewChange } from '../parts/impact.js';
 import { heading, row, section, table } from '../parts/layout.js';
 import { RuleEditor } from '../parts/rule-editor.js';
 import { effectiveState, inheritedRules } from '../parts/user-access.js';
@@ -94,8 +94,8 @@ function defaults(view, settings) {
    */
   function setting(key, open, tighten, relax) {
     const label = settings[key] ? relax : tighten;
-    const change = () =>
-      reviewChange(`${label}?`, (dryRun) => call(UPDATE, { [key]: !settings[key], dryRun }), 'Setting saved.');
+    const next = key === 'denyByDefault' && settings[key] ? { allowByDefault: true } : { [key]: !settings[key] };
+    const change = () => reviewChange(`${label}?`, (dryRun) => call(UPDATE, { ...next, dryRun }), 'Setting saved.');
     return row(
       open.length ? html`${badge('warn', 'allowed')} on ${open.join(', ')}` : badge('good', 'denied'),
       view.button(label, UPDATE, change),
@@ -104,9 +104,14 @@ function defaults(view, settings) {
   const anonymous = Object.entries(settings.anonymousListeners).map(([listener, from]) =>
     from === 'loopback' ? `${listener} (from localhost)` : listener,
   );
+  const undecided = settings.defaultAllowListeners.length > 0 && !settings.denyByDefault && !settings.allowByDefault;
+  const choose = row(
+    'Choose the default before you add an allow rule.',
+    view.button('Keep allowing', UPDATE, async () => committed('Setting saved.', await call(UPDATE, { allowByDefault: true }))),
+  );
   return html`<div class="columns">
     <div><h3>Anonymous clients</h3>${setting('denyAnonymous', anonymous, 'Require authentication', 'Revert to auth.allowAnonymous')}</div>
-    <div><h3>Topics without a matching rule</h3>${setting('denyByDefault', settings.defaultAllowListeners, 'Deny by default', 'Allow by default')}</div>
+    <div><h3>Topics without a matching rule</h3>${setting('denyByDefault', settings.defaultAllowListeners, 'Deny by default', 'Allow by default')}${undecided ? choose : ''}</div>
   </div>`;
 }
 

@@ -5,6 +5,7 @@ import { base64, call } from '../api.js';
 import { download } from '../parts/dialog.js';
 import { count, visible } from '../parts/format.js';
 import { button, checkbox, field, form } from '../parts/forms.js';
+import { firstPasswordNotice } from '../parts/impact.js';
 import { section, table } from '../parts/layout.js';
 import { html } from '../toolkit.js';
 
@@ -22,6 +23,11 @@ export function userImport(view) {
    */
   let secrets = [];
   let busy = false;
+  /** @type {unknown} */
+  let notice;
+  view.poll(5000, async () => {
+    notice = await firstPasswordNotice();
+  });
 
   const save = () =>
     download('carillon-secrets.csv', ['name,secret', ...secrets.map((each) => `${csvCell(each.name)},${each.secret}`)]);
@@ -72,6 +78,7 @@ export function userImport(view) {
         CSV with a header row, JSON Lines or a JSON array. Fields: <code>name, password, password_hash, salt, groups, attr.NAME, disabled, description</code>.
         Only the name is required. For large files use <code>carillonctl user import</code>.
       </p>
+      ${notice}
       <fieldset ?disabled=${busy}>${upload}</fieldset>
       <div role="status">${busy ? 'Importing…' : ''}</div>
     </section>

@@ -1,5 +1,6 @@
 // Dry runs of changes to users and permissions.
 /** @import { AccessImpact } from 'carillon' */
+import { call } from '../api.js';
 import { html } from '../toolkit.js';
 import { ask } from './dialog.js';
 import { count, name, visible } from './format.js';
@@ -18,6 +19,17 @@ export const committed = (message, { laggingNodes, warnings = [] }) =>
     laggingNodes.length ? `${message} Not yet applied on ${laggingNodes.join(', ')}.` : message,
     ...warnings.map((each) => `Warning: ${visible(each)}.`),
   ].join(' ');
+
+/** A notice that names the anonymous clients that the first stored password would disconnect, if there are any. */
+export async function firstPasswordNotice() {
+  const { firstPasswordImpact: impact } = await call('AclService/GetAccessSettings', { withImpact: true });
+  if (!impact?.losses.length) return '';
+  const clients = impact.losses.slice(0, 20).map((each) => each.clientId);
+  return html`<p class="notice warn">
+    The first stored password ends anonymous access, unless <code>auth.allowAnonymous</code> is set.
+    Connected clients that would lose access: ${count(Number(impact.clients))}, such as ${visible(clients.join(', '))}.
+  </p>`;
+}
 
 /**
  * Shows the result of a dry run, and makes the change if the user confirms it.

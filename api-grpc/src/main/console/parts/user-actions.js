@@ -7,7 +7,7 @@ import { html } from '../toolkit.js';
 import { ask, showSecret } from './dialog.js';
 import { count, name, visible } from './format.js';
 import { checkbox, choice, field, items } from './forms.js';
-import { committed, reviewChange, WILLS } from './impact.js';
+import { committed, firstPasswordNotice, reviewChange, WILLS } from './impact.js';
 
 const CREDENTIALS = { 'generated secret (for devices)': 'secret', password: 'password' };
 const OVERLAPS = { 'no overlap': '', '1 hour': '3600s', '1 day': '86400s', '1 week': '604800s', '30 days': '2592000s' };
@@ -41,6 +41,7 @@ function report(message, result) {
 
 export async function addUser() {
   const fields = [
+    await firstPasswordNotice(),
     field('Name', 'name', { required: true }),
     choice('Credentials', 'credentials', { ...CREDENTIALS, 'none (certificate or JWT)': '' }),
     passwordFields,
@@ -76,6 +77,7 @@ export async function editUser(user) {
 /** @param {User} user */
 export async function rotatePassword(user) {
   const fields = [
+    await firstPasswordNotice(),
     choice('Credentials', 'credentials', CREDENTIALS),
     choice('Overlap', 'overlap', OVERLAPS),
     passwordFields,

@@ -104,6 +104,7 @@ async def main(options):
             command += ["--set", f"{key}.bind={options.host}:{port}"]
         with running(command, options.work / "carillon.log", "carillon ready"):
             api = Api(admin, data)
+            await api.call("PATCH", "access", {"allowByDefault": True})
             user = {"generateSecret": True, "rules": [{"allow": "all", "topics": ["dev/#"]}]}
             secret = (await api.call("PUT", "users/fleet", user))["secret"]
             await measure(options, api, await Client.connect(mqtt, "fleet", secret))

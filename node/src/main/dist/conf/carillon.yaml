@@ -129,7 +129,7 @@ listeners:
 
 # Authentication.
 auth:
-  # Accept clients without credentials: true, false, or loopback (from this host only). auto is loopback, or false once an authentication method is configured
+  # Accept clients without credentials: true, false, or loopback (from this host only). auto is loopback, or false once an authentication method is configured or a password is stored
   #allowAnonymous: auto
   # Client IDs that a user may use: any, user (the user name), or user-prefix (the user name, optionally followed by a separator such as - and a suffix)
   #clientId: any
@@ -250,8 +250,8 @@ auth:
     #ignoredFields: acl # example
     # How often the login of a connected client is repeated, which keeps its password in memory; or off
     #loginRecheck: 10m
-    # No client has a one-time password, so a rejected recheck always disconnects
-    #reusablePasswords: false
+    # A rejected recheck always disconnects the client. Set false if clients have one-time passwords
+    #reusablePasswords: true
 
 # Further token issuers, each with the keys of auth.jwt. Nothing is inherited.
 issuers:
@@ -364,8 +364,8 @@ authSources:
     #maxCacheEntries: auto
     # How often the login of a connected client is repeated, which keeps its password in memory; or off
     #loginRecheck: 10m
-    # No client has a one-time password, so a rejected recheck always disconnects. Defaults to true only for a loginQuery that reads a hash from a table
-    #reusablePasswords: true # example
+    # A rejected recheck always disconnects the client. Set false if clients have one-time passwords
+    #reusablePasswords: true
     # Use the superuser request or query also for users that another method has authenticated
     #superusersOfAllLogins: false
     #tls:

@@ -40,7 +40,7 @@ test('a new user secures the broker, and adds a device and a PostgreSQL sink', a
   await follow(tab, 'Secure the broker');
   await press(tab, 'Add rule');
   await fill(tab, { 'Topic filters': 'devices/%u/#' });
-  for (const step of ['Dry run and save', 'Require authentication', 'Deny by default']) {
+  for (const step of ['Deny by default', 'Dry run and save', 'Require authentication']) {
     await press(tab, step);
     await confirm(tab, 'Apply');
   }

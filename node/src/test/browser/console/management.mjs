@@ -77,6 +77,7 @@ export function managementTests(plant, open) {
     await follow(tab, 'Groups');
     await press(tab, 'Add group');
     await confirm(tab, 'Save', { Name: 'presses' });
+    await plant.call('AclService/UpdateAccessSettings', { allowByDefault: true });
     await follow(rowOf(tab, 'presses'), '0 rules');
     await press(tab, 'Add rule');
     await fill(tab, { Effect: ['deny'], 'Topic filters': 'recipes/#' });

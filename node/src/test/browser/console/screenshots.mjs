@@ -78,6 +78,7 @@ try {
   });
   const viewport = { width: 1280, height: 720 };
   await draw('users', 'users', 'flooding', { viewport });
+  await plant.call('AclService/UpdateAccessSettings', { allowByDefault: true });
   await plant.call('GroupService/PutGroup', {
     name: 'presses',
     rules: [{ allow: 'publish', topics: ['plant/+/%u/#'], maxQos: 1 }],

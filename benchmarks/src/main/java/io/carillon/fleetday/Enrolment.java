@@ -17,10 +17,10 @@ record Enrolment(Path directory) {
 
     private static final List<String> RULES =
             List.of(
+                    "access set --anonymous deny --default deny --yes",
                     "acl allow publish data/%u status/%u --group devices",
                     "acl allow subscribe command/%u/# config/%u all --group devices",
-                    "acl allow all # --group services",
-                    "access set --anonymous deny --default deny");
+                    "acl allow all # --group services");
 
     /** Whether an earlier run has created all users and sessions. */
     boolean isComplete() {

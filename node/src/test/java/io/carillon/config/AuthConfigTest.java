@@ -40,7 +40,7 @@ final class AuthConfigTest {
                 "auth.jwt.keys=https://a.example/keys auth.jwt.algorithms=ES256",
                 "auth.http.url=http://127.0.0.1:8080/mqtt",
                 "auth.jwt.issuer=https://a.example auth.jwt.audience=mqtt",
-"auth.jwt.issuer=https://accounts.google.com auth.jwt.requiredClaims=sub",
+                "auth.jwt.issuer=https://accounts.google.com auth.jwt.requiredClaims=sub",
                 "auth.jwt.introspection.url=https://a.example auth.jwt.introspection.clientId=c auth.jwt.introspection.clientSecretFile=FILE",
                 "listeners.a.type=mqtts listeners.a.bind=127.0.0.1:1 listeners.a.tls.certificate=FILE"
                         + " listeners.a.tls.privateKey=FILE listeners.a.tls.clientCa=FILE"
@@ -86,12 +86,13 @@ final class AuthConfigTest {
                         + " | option --set: auth.jwt.keys: 'http://a.example/keys' is not a URL that",
                 "auth.jwt.issuer=http://a.example | option --set: auth.jwt.issuer needs keys",
                 "admin.oidc.issuer=https://a.example | option --set: admin.oidc.issuer needs admin.oidc.roles",
-                ADMINS + "auth.jwt.issuer=https://a.example auth.jwt.requiredClaims=sub | option --set: a device",
+                ADMINS
+                        + "auth.jwt.issuer=https://a.example auth.jwt.requiredClaims=sub | option --set: a device",
                 ADMINS
                         + "auth.jwt.issuer=https://a.example auth.jwt.audience=mqtt,api | option --set: a device",
                 "auth.jwt.issuer=https://a.example | the provider also issues tokens for other applications",
-"auth.jwt.issuer=https://accounts.google.com auth.jwt.audience=mqtt | any account or workload",
-"auth.jwt.issuer=me | option --set: auth.jwt.issuer needs keys that verify tokens",
+                "auth.jwt.issuer=https://accounts.google.com auth.jwt.audience=mqtt | any account or workload",
+                "auth.jwt.issuer=me | option --set: auth.jwt.issuer needs keys that verify tokens",
                 "auth.http.url=https://me:secret@a.example | option --set: auth.http.url: "
             })
     void invalidSettingsAreNamed(String text, String problem) {

@@ -62,6 +62,16 @@ final class Authority {
                 .buildIssuedBy(root);
     }
 
+    /** Returns another certificate for the same key. */
+    X509Bundle withKeyOf(X509Bundle client, String commonName) throws Exception {
+        return new CertificateBuilder()
+                .ecp256()
+                .keyPair(client.getKeyPair())
+                .subject("CN=" + commonName)
+                .addExtendedKeyUsageClientAuth()
+                .buildIssuedBy(root);
+    }
+
     void revoke(X509Bundle client) throws Exception {
         revoked.revoke(client);
     }

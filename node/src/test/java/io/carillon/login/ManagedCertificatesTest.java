@@ -118,7 +118,7 @@ final class ManagedCertificatesTest {
         X509Bundle first = authority.client("pump", "a.test");
         X509Bundle second = authority.client("pump", "a.test");
         X509Bundle third = authority.client("pump", "a.test");
-        assertLocksOut(first, "cert revoke --reason stolen " + file(first));
+        assertLocksOut(first, "cert revoke --keep-key --reason stolen " + file(first));
         assertLocksOut(second, "cert revoke --key " + file(second));
         ctl(0, "certificate +CN=pump .*stolen", "cert revocations");
 
@@ -130,6 +130,31 @@ final class ManagedCertificatesTest {
                         + third.getCertificate().getSerialNumber().abs().toString(16));
         ctl(0, "lifted", "cert reinstate " + CertificateIds.ofContent(first.getCertificate()));
         assertEquals(SUCCESS, connect(node.client("a", first)));
+    }
+
+    @Test
+    void aRevocationCoversRenewalsAlsoOnABrokerFromAnExport() throws Exception {
+        String ca = "listeners.tls.tls.clientCa=" + folder.resolve("clients-ca.pem");
+        start(ca);
+        X509Bundle stolen = authority.client("pump", "a.test");
+        X509Bundle renewed = authority.withKeyOf(stolen, "pump");
+        assertLocksOut(stolen, "cert revoke " + file(renewed));
+        String exported = ctl().run("export").replaceFirst("exit 0$", "");
+
+        start(ca, "node.dataDir=" + folder.resolve("second"));
+        assertLocksOut(stolen, apply(exported));
+        assertEquals(NOT_AUTHORIZED, connect(node.client("a", renewed)));
+    }
+
+    @Test
+    void aKeyThatOtherDevicesShareIsNotRevokedByAccident() throws Exception {
+        start("listeners.tls.tls.clientCa=" + folder.resolve("clients-ca.pem"));
+        X509Bundle retired = authority.client("pump", "a.test");
+        X509Bundle other = authority.withKeyOf(retired, "valve");
+        node.client("valve-1", other).buildBlocking().connect();
+        ctl(1, "share this key: valve-1", "cert revoke " + file(retired));
+        assertLocksOut(retired, "cert revoke --keep-key " + file(retired));
+        assertEquals(SUCCESS, connect(node.client("b", other)));
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.carillon.api.v1.PutAclRequest;
 import io.carillon.api.v1.PutUserRequest;
 import io.carillon.api.v1.RemoveUserRequest;
 import io.carillon.api.v1.RotatePasswordRequest;
+import io.carillon.api.v1.UpdateAccessSettingsRequest;
 import io.carillon.api.v1.UpdateUserRequest;
 import io.carillon.api.v1.UserServiceGrpc;
 import io.carillon.check.history.Revocation;
@@ -93,6 +94,16 @@ public final class AccessAdmin {
     }
 
     Grant grant(InetAddress node, String user, Revocation kind) {
+        // The other workloads' clients have no rules.
+        call(
+                node,
+                channel ->
+                        AclServiceGrpc.newBlockingStub(channel)
+                                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                                .updateAccessSettings(
+                                        UpdateAccessSettingsRequest.newBuilder()
+                                                .setAllowByDefault(true)
+                                                .build()));
         PutUserRequest.Builder request =
                 PutUserRequest.newBuilder().setName(user).setGenerateSecret(true);
         if (kind == Revocation.GROUP_RULE) {

@@ -4,6 +4,7 @@ import static io.carillon.check.access.RetryingAdmin.connectors;
 import static io.carillon.check.access.RetryingAdmin.timed;
 
 import io.carillon.api.v1.AclRule;
+import io.carillon.api.v1.AclServiceGrpc;
 import io.carillon.api.v1.BindCertificatesRequest;
 import io.carillon.api.v1.CertificateBinding;
 import io.carillon.api.v1.CertificateServiceGrpc;
@@ -17,6 +18,7 @@ import io.carillon.api.v1.PutUserRequest;
 import io.carillon.api.v1.RemoveLimitRequest;
 import io.carillon.api.v1.RemoveUserRequest;
 import io.carillon.api.v1.SetLimitRequest;
+import io.carillon.api.v1.UpdateAccessSettingsRequest;
 import io.carillon.api.v1.UserServiceGrpc;
 import io.carillon.check.access.RetryingAdmin;
 import io.grpc.Channel;
@@ -66,6 +68,13 @@ final class TenantAdmin {
                                         .addTopics(topics)
                                         .addAllTopics(List.of(readOnly)))
                         .build();
+        // The other workloads' clients have no rules.
+        UpdateAccessSettingsRequest open =
+                UpdateAccessSettingsRequest.newBuilder().setAllowByDefault(true).build();
+        admin.retry(
+                channel ->
+                        timed(AclServiceGrpc.newBlockingStub(channel)).updateAccessSettings(open),
+                _ -> true);
         RemoveUserRequest removal = RemoveUserRequest.newBuilder().setName(name).build();
         deletions.push(
                 channel -> timed(UserServiceGrpc.newBlockingStub(channel)).removeUser(removal));

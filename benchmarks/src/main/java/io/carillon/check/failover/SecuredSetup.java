@@ -57,11 +57,11 @@ public record SecuredSetup(Path directory) {
         }
         Files.write(directory.resolve("users.csv"), users);
         Files.deleteIfExists(directory.resolve(SECRETS));
+        carillonctl(node, token, "access set --anonymous deny --default deny --yes");
         carillonctl(node, token, "user import users.csv --generate " + SECRETS);
         carillonctl(node, token, "acl allow all +/dev/%u/# --group devices");
         carillonctl(node, token, "acl allow subscribe +/all --group devices");
         carillonctl(node, token, "acl allow all +/dev/# +/all --group backends");
-        carillonctl(node, token, "access set --anonymous deny --default deny");
     }
 
     private void carillonctl(ClusterNode node, Path token, String arguments) {

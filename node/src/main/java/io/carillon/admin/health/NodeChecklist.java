@@ -78,7 +78,7 @@ public record NodeChecklist(
                             name + " accepts connections without TLS.",
                             "Enable TLS, or restrict the port to a trusted network; see docs/tls.md."));
         }
-        if (!policy.deniesAnonymous()
+        if (!policy.deniesAnonymous(listener.name())
                 && listener.access().applyTo(config.auth()).allowAnonymous() == AnonymousPolicy.TRUE
                 && listener.tls()
                         .filter(tls -> tls.clientAuth() == ClientAuth.REQUIRED)
@@ -103,7 +103,7 @@ public record NodeChecklist(
                     warning(
                             "DefaultAllow",
                             name + " allows every topic that no rule denies.",
-                            "Add ACL rules, then run carillonctl access set --default deny; see docs/acl.md."));
+                            "Run carillonctl access set --default deny, and add allow rules; see docs/users.md."));
         }
     }
 

@@ -24,6 +24,7 @@ import io.carillon.metadata.MetadataWrite;
 import io.grpc.stub.StreamObserver;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -78,7 +79,7 @@ public final class TokenService extends TokenServiceGrpc.TokenServiceImplBase {
     @Override
     public void revokeToken(
             RevokeTokenRequest request, StreamObserver<RevokeTokenResponse> caller) {
-        Reply.one(caller, () -> revoke(request.getName()));
+        Reply.one(caller, () -> revoke(request));
     }
 
     private PutTokenResponse put(PutTokenRequest request, boolean mustBeNew) throws Refused {
@@ -105,6 +106,10 @@ public final class TokenService extends TokenServiceGrpc.TokenServiceImplBase {
         PutTokenResponse.Builder response = PutTokenResponse.newBuilder().setCreated(row.isEmpty());
         if (!request.getSha256().isEmpty()) {
             next.setSha256(unusedDigest(request));
+            require(
+                    next.getSha256().equals(before.getSha256())
+                            || !new RevokedSecrets(store).contains(next.getSha256()),
+                    "the token with this sha256 was revoked; remove the entry, or generate a new secret with carillonctl token create");
         } else if (before.getSha256().isEmpty() && !request.getDryRun()) {
             response.setSecret(generate());
             next.setSha256(TokenFile.sha256(response.getSecret()));
@@ -140,15 +145,23 @@ public final class TokenService extends TokenServiceGrpc.TokenServiceImplBase {
                 && MetadataCalls.await(store.get(AccessTables.USERS, user)).isEmpty();
     }
 
-    private RevokeTokenResponse revoke(String name) throws Refused {
-        if (row(name).isEmpty()) {
+    private RevokeTokenResponse revoke(RevokeTokenRequest request) throws Refused {
+        String name = request.getName();
+        Optional<MetadataRow> row = row(name);
+        if (row.isEmpty()) {
             throw new Refused(
                     Code.NOT_FOUND,
                     "there is no API token "
                             + name
                             + "; a token of the file admin.tokens is revoked by removing its line");
         }
-        MetadataCalls.await(store.commit(MetadataWrite.delete(StoredTokens.TABLE, name)));
+        List<MetadataWrite> writes = new ArrayList<>();
+        writes.add(MetadataWrite.delete(StoredTokens.TABLE, name));
+        if (!request.getReversible()) {
+            writes.addAll(
+                    new RevokedSecrets(store).adding(StoredTokens.decode(row.get()).getSha256()));
+        }
+        MetadataCalls.await(store.commit(writes));
         return RevokeTokenResponse.getDefaultInstance();
     }
 

@@ -2,6 +2,7 @@ package io.carillon.admin.undo;
 
 import io.carillon.admin.token.StoredTokens;
 import io.carillon.api.Refused;
+import io.carillon.auth.limit.StoredLimits;
 import io.carillon.auth.stored.AccessTables;
 import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataStore;
@@ -51,6 +52,7 @@ public final class ChangeHistory implements AutoCloseable {
     public List<BindableService> record(List<BindableService> services) {
         Owners owners = new Owners(store());
         register(owners);
+        register(new LimitResource(new MetadataRows(store(), StoredLimits.TABLE)));
         register(new BindingResource(new MetadataRows(store(), AccessTables.BOUND_CERTIFICATES)));
         register(new TokenResource(new MetadataRows(store(), StoredTokens.TABLE)));
         var interceptor = new Recording.Interceptor(journal, new MetadataRows(store, Owners.TABLE));

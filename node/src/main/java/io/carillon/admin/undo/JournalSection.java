@@ -8,6 +8,7 @@ import java.util.Arrays;
 public enum JournalSection {
     ACCESS("access"),
     BANS("bans"),
+    LIMITS("limits"),
     TOKENS("tokens"),
     ACL("acl"),
     GROUPS("groups"),
@@ -52,7 +53,7 @@ public enum JournalSection {
     boolean isAlwaysRecorded() {
         return switch (this) {
             case ACCESS, ACL, GROUPS, USERS, PASSWORD_FILE, CERTIFICATES -> true;
-            case BANS, TOKENS, SINKS, BRIDGES, WORK_QUEUES, STREAMS, OWNERS -> false;
+            case BANS, LIMITS, TOKENS, SINKS, BRIDGES, WORK_QUEUES, STREAMS, OWNERS -> false;
         };
     }
 }

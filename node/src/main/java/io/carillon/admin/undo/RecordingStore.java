@@ -5,6 +5,7 @@ import com.google.rpc.Code;
 import io.carillon.admin.reply.MetadataCalls;
 import io.carillon.admin.token.StoredTokens;
 import io.carillon.api.Refused;
+import io.carillon.auth.limit.StoredLimits;
 import io.carillon.auth.stored.AccessTables;
 import io.carillon.integration.definition.ConnectorKind;
 import io.carillon.metadata.Capability;
@@ -34,6 +35,8 @@ record RecordingStore(MetadataStore store) implements MetadataStore {
                     JournalSection.GROUPS,
                     AccessTables.BOUND_CERTIFICATES,
                     JournalSection.CERTIFICATES,
+                    StoredLimits.TABLE,
+                    JournalSection.LIMITS,
                     StoredTokens.TABLE,
                     JournalSection.TOKENS,
                     ConnectorKind.SINK.table(),

@@ -66,6 +66,7 @@ final class Undo {
         }
         for (JournalSection section :
                 List.of(
+                        JournalSection.LIMITS,
                         JournalSection.SINKS,
                         JournalSection.BRIDGES,
                         JournalSection.WORK_QUEUES,

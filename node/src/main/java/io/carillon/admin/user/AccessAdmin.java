@@ -69,6 +69,7 @@ public record AccessAdmin(
         handlers.on(FindCertificateConnections.class, holders::findHere);
         DryRuns dryRuns = new DryRuns(nodes, shards.count());
         GlobalRows rows = new GlobalRows(history.store(), dryRuns);
+        DefaultChoice choice = new DefaultChoice(rows, new FileOverrides(config, acls.files()));
         UserChanges users =
                 new UserChanges(
                         new UserRepository(
@@ -84,31 +85,38 @@ public record AccessAdmin(
                                         config.admin().users()),
                                 InstantSource.system()),
                         dryRuns,
-                        new RuleWarnings(config));
+                        new RuleWarnings(config),
+                        choice,
+                        new FirstPassword(stored.policy(), dryRuns));
         history.register(new UserResource(users.users()));
         history.register(new FileUserResource(users.users()));
         history.register(new RulesResource(history.store(), true));
         history.register(new RulesResource(history.store(), false));
         history.register(new SettingsResource(history.store()));
-        AclChanges rules = new AclChanges(rows, users, config, acls.files());
-        return List.of(
-                new ApplyApi(users.users(), dryRuns, users.ruleWarnings()),
-                new UserApi(nodes, users),
-                new RevocationApi(
-                        stored.store(),
-                        users.users(),
-                        purge,
-                        new UserLogins(nodes, stored.policy()::isRevoked)),
-                new CertificateApi(
-                        history.store(),
-                        holders,
-                        InstantSource.system(),
-                        config.listeners().values().stream()
-                                .anyMatch(ListenerConfig::checksFingerprints)),
-                new ProviderApi(this, rules),
-                new GroupApi(
-                        rows, users.ruleWarnings(), new ImplicitGroups(rows.store(), acls.files())),
-                new AclApi(nodes, rules));
+        AclChanges rules = new AclChanges(rows, users, config, acls.files(), stored.policy());
+        return Stream.<BindableService>of(
+                        new ApplyApi(users.users(), dryRuns, users.ruleWarnings(), choice),
+                        new UserApi(nodes, users),
+                        new RevocationApi(
+                                stored.store(),
+                                users.users(),
+                                purge,
+                                new UserLogins(nodes, stored.policy()::isRevoked)),
+                        new CertificateApi(
+                                history.store(),
+                                holders,
+                                InstantSource.system(),
+                                config.listeners().values().stream()
+                                        .anyMatch(ListenerConfig::checksFingerprints)),
+                        new ProviderApi(this, rules),
+                        new GroupApi(
+                                rows,
+                                users.ruleWarnings(),
+                                new ImplicitGroups(rows.store(), acls.files()),
+                                choice),
+                        new AclApi(nodes, rules))
+                .map(DryRuns::withHeader)
+                .toList();
     }
 
     private AccessImpact preview(PreviewAccess request, NodeFanOut nodes) throws Refused {
@@ -126,7 +134,7 @@ public record AccessAdmin(
         ImpactReport report = new ImpactReport();
         Deadline end = Deadline.after(request.getBudgetMillis(), TimeUnit.MILLISECONDS);
         boolean complete = new ConnectionScan(diff, report, nodes, connections).run(end);
-        if (request.getUsersAt().equals(nodes.self())) {
+        if (!request.getConnectionsOnly() && request.getUsersAt().equals(nodes.self())) {
             // Give the users half of the time, so that the scan of the shards gets some too.
             Deadline half =
                     Deadline.after(
@@ -138,7 +146,8 @@ public record AccessAdmin(
         if (!complete) {
             report.incomplete(nodes.self());
         }
-        int scanned = new ShardScan(diff, report, end, shards).run();
+        int scanned =
+                request.getConnectionsOnly() ? 0 : new ShardScan(diff, report, end, shards).run();
         return report.toBuilder().setScannedShards(scanned).build();
     }
 
@@ -158,6 +167,7 @@ public record AccessAdmin(
                                 listener.access().applyTo(config.auth()).allowAnonymous()
                                         != AnonymousPolicy.FALSE)
                 .map(ListenerConfig::name)
+                .filter(name -> !stored.policy().isClosedByPasswords(name))
                 .toList();
     }
 }

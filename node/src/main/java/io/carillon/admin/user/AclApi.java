@@ -74,7 +74,7 @@ final class AclApi extends AclServiceImplBase {
     @Override
     public void getAccessSettings(
             GetAccessSettingsRequest request, StreamObserver<AccessSettings> caller) {
-        Reply.one(caller, () -> stored.settings());
+        Reply.one(caller, () -> stored.settings(request));
     }
 
     @Override

@@ -1,25 +1,34 @@
 package io.carillon.admin.user;
 
 import io.carillon.api.Refused;
+import io.carillon.api.acl.AclDefault;
 import io.carillon.api.v1.AccessChange;
 import io.carillon.api.v1.AccessSettings;
 import io.carillon.api.v1.Acl;
+import io.carillon.api.v1.GetAccessSettingsRequest;
 import io.carillon.api.v1.GetAclRequest;
 import io.carillon.api.v1.PutAclRequest;
 import io.carillon.api.v1.PutUserResponse;
 import io.carillon.api.v1.UpdateAccessSettingsRequest;
 import io.carillon.auth.acl.AclFile;
 import io.carillon.auth.acl.RuleSpec;
+import io.carillon.auth.stored.AccessPolicy;
 import io.carillon.auth.stored.AccessTables;
 import io.carillon.auth.stored.StoredGroup;
 import io.carillon.auth.stored.StoredSettings;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.auth.AnonymousPolicy;
 import io.carillon.config.listener.ListenerConfig;
+import io.carillon.metadata.MetadataTable;
 import java.util.List;
 
 /** Reads and changes the stored rules and the access settings. */
-record AclChanges(GlobalRows rows, UserChanges users, CarillonConfig config, List<AclFile> files) {
+record AclChanges(
+        GlobalRows rows,
+        UserChanges users,
+        CarillonConfig config,
+        List<AclFile> files,
+        AccessPolicy policy) {
     private static final int FILE_RULES_MAX = 1_000;
 
     Acl get(GetAclRequest request) throws Refused {
@@ -73,7 +82,7 @@ record AclChanges(GlobalRows rows, UserChanges users, CarillonConfig config, Lis
                             + request.getGroup()
                             + " is new; if you meant an existing one, check the spelling");
         }
-        if (!open.isEmpty()) {
+        if (!open.isEmpty() && !done.getWarningsList().contains(AclDefault.NOT_CHOSEN)) {
             done.addWarnings(
                     (open.size() < config.listeners().size()
                                     ? "on listener " + String.join(", ", open) + ", "
@@ -90,31 +99,42 @@ record AclChanges(GlobalRows rows, UserChanges users, CarillonConfig config, Lis
                         .setChanged(user.getChanged())
                         .setRevision(user.getUser().getRevision())
                         .addAllLaggingNodes(user.getLaggingNodesList());
+        user.getWarningsList().stream()
+                .filter(AclDefault.NOT_CHOSEN::equals)
+                .forEach(done::addWarnings);
         return user.hasImpact() ? done.setImpact(user.getImpact()) : done;
     }
 
     private AccessChange.Builder putShared(PutAclRequest request) throws Refused {
         boolean global = request.getGroup().isEmpty();
         List<RuleSpec> rules = RuleMessages.parse(request.getRulesList(), global);
+        MetadataTable table = global ? AccessTables.ACCESS : AccessTables.GROUPS;
+        String key = global ? AccessTables.ACL : request.getGroup();
+        List<String> unchosen =
+                users.defaultChoice().require(rows.rules(table, key), rules, request.getDryRun());
         return rows.change(
-                global ? AccessTables.ACCESS : AccessTables.GROUPS,
-                global ? AccessTables.ACL : request.getGroup(),
-                request.getDryRun(),
-                before -> {
-                    if (request.hasIfRevision()) {
-                        UserChecks.revision(request.getIfRevision(), before.revision());
-                    }
-                    if (request.getNoOverwrite()) {
-                        List<RuleSpec> stored = StoredGroup.decode(before.value()).rules();
-                        UserChecks.overwrite(
-                                true, !stored.isEmpty() && !stored.equals(rules), "the ACL");
-                    }
-                    StoredGroup old =
-                            global ? StoredGroup.EMPTY : StoredGroup.decode(before.value());
-                    return before.value() == null && rules.isEmpty()
-                            ? null
-                            : new StoredGroup(old.disabled(), old.description(), rules).encode();
-                });
+                        table,
+                        key,
+                        request.getDryRun(),
+                        before -> {
+                            if (request.hasIfRevision()) {
+                                UserChecks.revision(request.getIfRevision(), before.revision());
+                            }
+                            if (request.getNoOverwrite()) {
+                                List<RuleSpec> stored = StoredGroup.decode(before.value()).rules();
+                                UserChecks.overwrite(
+                                        true,
+                                        !stored.isEmpty() && !stored.equals(rules),
+                                        "the ACL");
+                            }
+                            StoredGroup old =
+                                    global ? StoredGroup.EMPTY : StoredGroup.decode(before.value());
+                            return before.value() == null && rules.isEmpty()
+                                    ? null
+                                    : new StoredGroup(old.disabled(), old.description(), rules)
+                                            .encode();
+                        })
+                .addAllWarnings(unchosen);
     }
 
     private static void checkScope(String user, String group) throws Refused {
@@ -134,10 +154,13 @@ record AclChanges(GlobalRows rows, UserChanges users, CarillonConfig config, Lis
         AccessSettings.Builder view =
                 AccessSettings.newBuilder()
                         .setDenyAnonymous(stored.denyAnonymous())
-                        .setDenyByDefault(stored.denyByDefault());
+                        .setDenyByDefault(stored.denyByDefault())
+                        .setAllowByDefault(stored.allowByDefault());
         for (ListenerConfig listener : config.listeners().values()) {
             AnonymousPolicy anonymous = listener.access().applyTo(config.auth()).allowAnonymous();
-            if (!stored.denyAnonymous() && anonymous != AnonymousPolicy.FALSE) {
+            if (!stored.denyAnonymous()
+                    && !policy.isClosedByPasswords(listener.name())
+                    && anonymous != AnonymousPolicy.FALSE) {
                 view.putAnonymousListeners(
                         listener.name(), anonymous == AnonymousPolicy.TRUE ? "true" : "loopback");
             }
@@ -148,7 +171,18 @@ record AclChanges(GlobalRows rows, UserChanges users, CarillonConfig config, Lis
         return view.build();
     }
 
+    AccessSettings settings(GetAccessSettingsRequest request) throws Refused {
+        return request.getWithImpact()
+                ? settings().toBuilder()
+                        .setFirstPasswordImpact(users.firstPassword().impact())
+                        .build()
+                : settings();
+    }
+
     AccessChange update(UpdateAccessSettingsRequest request) throws Refused {
+        if (request.getDenyByDefault() && request.getAllowByDefault()) {
+            throw UserChecks.invalid("give either denyByDefault or allowByDefault");
+        }
         return rows.change(
                         AccessTables.ACCESS,
                         AccessTables.SETTINGS,
@@ -162,7 +196,11 @@ record AclChanges(GlobalRows rows, UserChanges users, CarillonConfig config, Lis
                                                     : old.denyAnonymous(),
                                             request.hasDenyByDefault()
                                                     ? request.getDenyByDefault()
-                                                    : old.denyByDefault());
+                                                    : old.denyByDefault()
+                                                            && !request.getAllowByDefault(),
+                                            request.hasAllowByDefault()
+                                                    ? request.getAllowByDefault()
+                                                    : old.allowByDefault());
                             return next.equals(old) ? before.value() : next.encode();
                         })
                 .addAllWarnings(

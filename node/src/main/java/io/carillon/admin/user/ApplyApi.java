@@ -35,8 +35,14 @@ final class ApplyApi extends ApplyServiceGrpc.ApplyServiceImplBase {
     private final UserRepository users;
     private final DryRuns dryRuns;
     private final RuleWarnings warnings;
+    private final DefaultChoice defaultChoice;
 
-    ApplyApi(UserRepository users, DryRuns dryRuns, RuleWarnings warnings) {
+    ApplyApi(
+            UserRepository users,
+            DryRuns dryRuns,
+            RuleWarnings warnings,
+            DefaultChoice defaultChoice) {
+        this.defaultChoice = defaultChoice;
         this.warnings = warnings;
         this.dryRuns = dryRuns;
         this.users = users;
@@ -125,7 +131,10 @@ final class ApplyApi extends ApplyServiceGrpc.ApplyServiceImplBase {
         result.setChanged(!before.exists() || !after.equals(before))
                 .setPasswordChanged(!after.hashes().equals(before.hashes()));
         if (result.getChanged()) {
-            result.addAllWarnings(warnings.of(request));
+            result.addAllWarnings(warnings.of(request))
+                    .addAllWarnings(
+                            defaultChoice.require(
+                                    before.row().rules(), after.row().rules(), dryRun));
         }
         if (!result.getChanged() || dryRun) {
             return result.getChanged() ? Optional.of(after.write()) : Optional.empty();

@@ -8,10 +8,12 @@ import com.google.rpc.Code;
 import io.carillon.admin.reply.MetadataCalls;
 import io.carillon.api.Refused;
 import io.carillon.api.access.Audit;
+import io.carillon.api.between.FindCertificateConnections;
 import io.carillon.api.server.Reply;
 import io.carillon.api.v1.BindCertificatesRequest;
 import io.carillon.api.v1.CertificateBinding;
 import io.carillon.api.v1.CertificateChange;
+import io.carillon.api.v1.CertificateConnections;
 import io.carillon.api.v1.CertificateServiceGrpc.CertificateServiceImplBase;
 import io.carillon.api.v1.ListCertificateBindingsRequest;
 import io.carillon.api.v1.ListCertificateBindingsResponse;
@@ -42,10 +44,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The gRPC service that revokes client certificates and binds them to users. */
 final class CertificateApi extends CertificateServiceImplBase {
     private static final int BINDINGS_MAX = 500;
+    private static final int NOTE_LENGTH_MAX = 16_384;
 
     /** Shorter serial numbers are counters, which other CAs use too. */
     private static final int RANDOM_SERIAL_BITS = 48;
@@ -115,13 +119,8 @@ final class CertificateApi extends CertificateServiceImplBase {
     private CertificateChange revoke(RevokeCertificateRequest request) throws Refused {
         requireFeature();
         UserChecks.description(request.getReason());
-        boolean bySerial = request.getCertificate().isEmpty();
-        if (bySerial == request.getSerial().isEmpty() || (bySerial && request.getKey())) {
-            throw UserChecks.invalid(
-                    "give either a certificate or a serial number; revoking a key needs the certificate");
-        }
-        RevokedCertificate.Builder target =
-                bySerial ? ofSerial(request.getSerial()) : ofCertificate(request);
+        RevokedCertificate.Builder target = target(request);
+        boolean bySerial = !request.getSerial().isEmpty();
         RevokedCertificate.Builder row =
                 MetadataCalls.await(store.get(AccessTables.REVOKED_CERTIFICATES, target.getId()))
                         .map(first -> decode(first).toBuilder())
@@ -132,7 +131,10 @@ final class CertificateApi extends CertificateServiceImplBase {
             row.setReason(request.getReason());
         }
         CertificateChange closed =
-                holders.find(row.getId()); // before the revocation closes the connections
+                holders.find(
+                        FindCertificateConnections.newBuilder()
+                                .setId(row.getId())); // before the revocation closes the
+        // connections
 
         CertificateChange.Builder done =
                 commit(
@@ -150,6 +152,63 @@ final class CertificateApi extends CertificateServiceImplBase {
                     "certificates of other CAs may have this short serial number, and are rejected too; prefer the certificate's file");
         }
         return done.mergeFrom(closed).setRevoked(row).build();
+    }
+
+    private RevokedCertificate.Builder target(RevokeCertificateRequest request) throws Refused {
+        boolean byFile = !request.getCertificate().isEmpty();
+        if (Stream.of(byFile, !request.getSerial().isEmpty(), request.hasListed())
+                                .filter(given -> given)
+                                .count()
+                        != 1
+                || (!byFile && request.getKey())) {
+            throw UserChecks.invalid(
+                    "give either a certificate or a serial number; revoking a key needs the certificate");
+        }
+        if (request.getKey() && request.getKeepKey()) {
+            throw UserChecks.invalid("the key cannot be both revoked and kept");
+        }
+        if (!byFile) {
+            return request.hasListed()
+                    ? ofListed(request.getListed())
+                    : ofSerial(request.getSerial());
+        }
+        RevokedCertificate.Builder target = ofCertificate(request);
+        if (!request.getKey() && !request.getKeepKey()) {
+            requireOwnKey(target);
+        }
+        return target;
+    }
+
+    /** Some fleets have one key for all devices. Revoking one device must not lock out the rest. */
+    private void requireOwnKey(RevokedCertificate.Builder key) throws Refused {
+        CertificateConnections others =
+                holders.find(
+                                FindCertificateConnections.newBuilder()
+                                        .setId(key.getId())
+                                        .setExceptSubject(key.getSubject()))
+                        .getClosed();
+        if (others.getCount() > 0) {
+            throw new Refused(
+                    Code.FAILED_PRECONDITION,
+                    "%d connected clients with another subject share this key: %s; add --key to lock them out too, or --keep-key to revoke only this certificate"
+                            .formatted(
+                                    others.getCount(),
+                                    String.join(", ", others.getClientIdsList())));
+        }
+    }
+
+    private static RevokedCertificate.Builder ofListed(RevokedCertificate listed) throws Refused {
+        for (String note : List.of(listed.getScope(), listed.getSubject(), listed.getSerial())) {
+            if (note.length() > NOTE_LENGTH_MAX) {
+                throw UserChecks.invalid(
+                        "scope, subject and serial may have 16,384 characters each");
+            }
+        }
+        return RevokedCertificate.newBuilder()
+                .setId(digest(listed.getId()))
+                .setScope(listed.getScope())
+                .setSubject(listed.getSubject())
+                .setSerial(listed.getSerial());
     }
 
     private static RevokedCertificate.Builder ofSerial(String text) throws Refused {
@@ -175,10 +234,10 @@ final class CertificateApi extends CertificateServiceImplBase {
         }
         return RevokedCertificate.newBuilder()
                 .setId(
-                        request.getKey()
-                                ? CertificateIds.ofKey(certificate)
-                                : CertificateIds.ofContent(certificate))
-                .setScope(request.getKey() ? "key" : "certificate")
+                        request.getKeepKey()
+                                ? CertificateIds.ofContent(certificate)
+                                : CertificateIds.ofKey(certificate))
+                .setScope(request.getKeepKey() ? "certificate" : "key")
                 .setSubject(certificate.getSubjectX500Principal().getName())
                 .setSerial(certificate.getSerialNumber().toString(16));
     }

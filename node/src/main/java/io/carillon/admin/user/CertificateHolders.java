@@ -19,9 +19,8 @@ record CertificateHolders(NodeFanOut nodes, ConnectionAdmin connections) {
     /**
      * A change with the connections of all nodes, and a warning for each node that did not answer.
      */
-    CertificateChange find(String revocationId) {
-        NodeFanOut.Responses responses =
-                nodes.ask(FindCertificateConnections.newBuilder().setId(revocationId).build());
+    CertificateChange find(FindCertificateConnections.Builder request) {
+        NodeFanOut.Responses responses = nodes.ask(request.build());
         List<CertificateConnections> parts =
                 responses.answers().values().stream()
                         .map(NodeAnswer::getCertificateConnections)
@@ -48,7 +47,13 @@ record CertificateHolders(NodeFanOut nodes, ConnectionAdmin connections) {
                     X509Certificate certificate = client.certificate();
                     if (certificate != null
                             && StoredCertificates.revocationIds(certificate)
-                                    .contains(request.getId())) {
+                                    .contains(request.getId())
+                            && !(request.hasExceptSubject()
+                                    && request.getExceptSubject()
+                                            .equals(
+                                                    certificate
+                                                            .getSubjectX500Principal()
+                                                            .getName()))) {
                         clients.add(client.clientId());
                     }
                 });

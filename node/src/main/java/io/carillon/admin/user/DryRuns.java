@@ -2,13 +2,21 @@ package io.carillon.admin.user;
 
 import com.google.protobuf.ByteString;
 import io.carillon.admin.impact.ImpactReport;
+import io.carillon.api.PreviewHeader;
 import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.PreviewAccess;
 import io.carillon.api.server.NodeFanOut;
 import io.carillon.api.v1.AccessImpact;
 import io.carillon.metadata.MetadataWrite;
+import io.grpc.BindableService;
 import io.grpc.Context;
 import io.grpc.Deadline;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -16,6 +24,35 @@ import java.util.concurrent.TimeUnit;
 record DryRuns(NodeFanOut nodes, int shards) {
     private static final long DEFAULT_MILLIS = 20_000;
     private static final long MILLIS_MAX = 300_000;
+    private static final Context.Key<Boolean> CONNECTIONS_ONLY =
+            Context.keyWithDefault("connections only", false);
+
+    /** Makes the service's dry runs follow the {@link PreviewHeader}. */
+    static BindableService withHeader(BindableService service) {
+        ServerInterceptor reader =
+                new ServerInterceptor() {
+                    @Override
+                    public <Q, R> ServerCall.Listener<Q> interceptCall(
+                            ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+                        boolean only =
+                                PreviewHeader.CONNECTIONS.equals(headers.get(PreviewHeader.KEY));
+                        return new SimpleForwardingServerCallListener<>(
+                                next.startCall(call, headers)) {
+                            @Override
+                            public void onHalfClose() {
+                                Context.current()
+                                        .withValue(CONNECTIONS_ONLY, only)
+                                        .run(super::onHalfClose);
+                            }
+                        };
+                    }
+                };
+        return () -> ServerInterceptors.intercept(service, reader);
+    }
+
+    AccessImpact impactOnConnections(MetadataWrite write) {
+        return impactOf(List.of(write), true);
+    }
 
     AccessImpact impactOf(MetadataWrite write) {
         return impactOf(List.of(write));
@@ -23,6 +60,10 @@ record DryRuns(NodeFanOut nodes, int shards) {
 
     /** The combined effect of one batch of writes. */
     AccessImpact impactOf(List<MetadataWrite> writes) {
+        return impactOf(writes, CONNECTIONS_ONLY.get());
+    }
+
+    private AccessImpact impactOf(List<MetadataWrite> writes, boolean connectionsOnly) {
         if (writes.isEmpty()) {
             return AccessImpact.getDefaultInstance();
         }
@@ -35,7 +76,10 @@ record DryRuns(NodeFanOut nodes, int shards) {
                                 1,
                                 MILLIS_MAX);
         PreviewAccess.Builder request =
-                preview(writes.getFirst()).setBudgetMillis(millis * 3 / 4).setUsersAt(nodes.self());
+                preview(writes.getFirst())
+                        .setBudgetMillis(millis * 3 / 4)
+                        .setUsersAt(nodes.self())
+                        .setConnectionsOnly(connectionsOnly);
         writes.stream().skip(1).forEach(write -> request.addMore(preview(write)));
         var responses = nodes.ask(request.build(), millis);
         ImpactReport report = new ImpactReport();
@@ -45,7 +89,7 @@ record DryRuns(NodeFanOut nodes, int shards) {
             report.merge(answer.getAccessImpact());
             scanned += answer.getAccessImpact().getScannedShards();
         }
-        if (scanned < shards && responses.refusals().isEmpty()) {
+        if (!connectionsOnly && scanned < shards && responses.refusals().isEmpty()) {
             responses.answers().keySet().forEach(report::incomplete);
         }
         return report.toBuilder().setScannedShards(scanned).build();

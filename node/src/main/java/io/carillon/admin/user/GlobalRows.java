@@ -13,6 +13,7 @@ import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
 import io.carillon.metadata.MetadataWrite;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,17 @@ record GlobalRows(MetadataStore store, DryRuns dryRuns) {
                         ? MetadataCalls.await(store.get(table, key))
                         : Optional.empty();
         return found.map(row -> new Row(row.value(), row.revision())).orElse(new Row(null, 0));
+    }
+
+    /**
+     * The rules of a group, or the global ones. An unreadable row has none, and can be replaced.
+     */
+    List<RuleSpec> rules(MetadataTable table, String key) throws Refused {
+        try {
+            return StoredGroup.decode(read(table, key).value()).rules();
+        } catch (IllegalArgumentException _) {
+            return List.of();
+        }
     }
 
     AccessChange.Builder change(MetadataTable table, String key, boolean dryRun, Edit edit)

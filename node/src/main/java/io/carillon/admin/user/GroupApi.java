@@ -28,8 +28,14 @@ final class GroupApi extends GroupServiceImplBase {
     private final GlobalRows rows;
     private final RuleWarnings warnings;
     private final ImplicitGroups implicit;
+    private final DefaultChoice defaultChoice;
 
-    GroupApi(GlobalRows rows, RuleWarnings warnings, ImplicitGroups implicit) {
+    GroupApi(
+            GlobalRows rows,
+            RuleWarnings warnings,
+            ImplicitGroups implicit,
+            DefaultChoice defaultChoice) {
+        this.defaultChoice = defaultChoice;
         this.implicit = implicit;
         this.warnings = warnings;
         this.rows = rows;
@@ -113,6 +119,11 @@ final class GroupApi extends GroupServiceImplBase {
                         request.getDisabled(),
                         request.getDescription(),
                         RuleMessages.parse(request.getRulesList(), false));
+        List<String> unchosen =
+                defaultChoice.require(
+                        rows.rules(AccessTables.GROUPS, request.getName()),
+                        group.rules(),
+                        request.getDryRun());
         return rows.change(
                         AccessTables.GROUPS,
                         request.getName(),
@@ -129,6 +140,7 @@ final class GroupApi extends GroupServiceImplBase {
                             return group.encode();
                         })
                 .addAllWarnings(warnings.of(request.getRulesList(), false))
+                .addAllWarnings(unchosen)
                 .build();
     }
 

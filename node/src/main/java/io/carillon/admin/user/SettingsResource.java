@@ -39,7 +39,9 @@ record SettingsResource(MetadataStore store) implements Resource {
         StoredSettings now = decode(reversal.current());
         return encode(
                 Reversal.field(before.denyAnonymous(), after.denyAnonymous(), now.denyAnonymous()),
-                Reversal.field(before.denyByDefault(), after.denyByDefault(), now.denyByDefault()));
+                Reversal.field(before.denyByDefault(), after.denyByDefault(), now.denyByDefault()),
+                Reversal.field(
+                        before.allowByDefault(), after.allowByDefault(), now.allowByDefault()));
     }
 
     @Override
@@ -55,19 +57,24 @@ record SettingsResource(MetadataStore store) implements Resource {
         StoredSettings after = decode(edit.after());
         return encode(
                 before.denyAnonymous() || after.denyAnonymous(),
-                before.denyByDefault() || after.denyByDefault());
+                before.denyByDefault() || after.denyByDefault(),
+                after.allowByDefault());
     }
 
     @Override
     public MessageOrBuilder describe(String name, ByteString value) {
         StoredSettings settings = decode(value);
-        return UpdateAccessSettingsRequest.newBuilder()
-                .setDenyAnonymous(settings.denyAnonymous())
-                .setDenyByDefault(settings.denyByDefault());
+        UpdateAccessSettingsRequest.Builder view =
+                UpdateAccessSettingsRequest.newBuilder()
+                        .setDenyAnonymous(settings.denyAnonymous())
+                        .setDenyByDefault(settings.denyByDefault());
+        return settings.allowByDefault() ? view.setAllowByDefault(true) : view;
     }
 
-    private static ByteString encode(boolean denyAnonymous, boolean denyByDefault) {
-        return ByteString.copyFrom(new StoredSettings(denyAnonymous, denyByDefault).encode());
+    private static ByteString encode(
+            boolean denyAnonymous, boolean denyByDefault, boolean allowByDefault) {
+        return ByteString.copyFrom(
+                new StoredSettings(denyAnonymous, denyByDefault, allowByDefault).encode());
     }
 
     private static StoredSettings decode(ByteString value) {

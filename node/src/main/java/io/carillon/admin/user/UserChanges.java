@@ -31,7 +31,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /** Creates, changes and removes single users. */
-record UserChanges(UserRepository users, DryRuns dryRuns, RuleWarnings ruleWarnings) {
+record UserChanges(
+        UserRepository users,
+        DryRuns dryRuns,
+        RuleWarnings ruleWarnings,
+        DefaultChoice defaultChoice,
+        FirstPassword firstPassword) {
     private static final long OVERLAP_DAYS_MAX = 366;
 
     private interface Edit {
@@ -224,7 +229,8 @@ record UserChanges(UserRepository users, DryRuns dryRuns, RuleWarnings ruleWarni
                     List<String> hashes =
                             UserChecks.password(request.getPassword())
                                     .hash(request.getScram(), Optional.empty());
-                    done.addAllWarnings(users.newNames().before(List.of(name), false));
+                    done.addAllWarnings(users.newNames().before(List.of(name), false))
+                            .addAllWarnings(firstPassword.warnings());
                     done.addAllLaggingNodes(
                             users.commit(
                                             before,
@@ -314,7 +320,10 @@ record UserChanges(UserRepository users, DryRuns dryRuns, RuleWarnings ruleWarni
                 PutUserResponse.newBuilder()
                         .setUser(users.describe(after))
                         .setCreated(!before.exists())
-                        .setChanged(!before.exists() || !after.equals(before));
+                        .setChanged(!before.exists() || !after.equals(before))
+                        .addAllWarnings(
+                                defaultChoice.require(
+                                        before.row().rules(), after.row().rules(), dryRun));
         List<String> inherited =
                 done.getCreated() ? users.newNames().before(List.of(name), dryRun) : List.of();
 
@@ -326,6 +335,9 @@ record UserChanges(UserRepository users, DryRuns dryRuns, RuleWarnings ruleWarni
             done.addWarnings(RevocationApi.stillRevoked(name));
         }
 
+        if (newPassword) {
+            done.addAllWarnings(firstPassword.warnings());
+        }
         if (done.getChanged() && dryRun) {
             done.setImpact(dryRuns.impactOf(after.write()));
         } else if (done.getChanged()) {

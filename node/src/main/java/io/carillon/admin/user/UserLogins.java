@@ -12,19 +12,20 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The MQTT connections and console sessions of a user name on all nodes. Blocks. */
 public record UserLogins(NodeFanOut nodes, Predicate<String> isRevoked) {
     private static final int CLIENT_IDS_MAX = 100;
-    private static final int WILLS_MAX = 10;
+
     private static final int OTHER_NAMES_MAX = 10;
     private static final String SIGN_ON = "sso:";
 
     /** Short, so that an unresponsive node does not delay a revocation for long. */
     private static final long TIMEOUT_MILLIS = 2_000;
 
-    /** What the nodes have found. {@code willTopics} covers only the first clients. */
+    /** What the nodes have found. {@code willTopics} has one per will of the first clients. */
     record Found(FoundLogins logins, Set<String> missingNodes, List<String> willTopics) {}
 
     public static void register(
@@ -77,12 +78,17 @@ public record UserLogins(NodeFanOut nodes, Predicate<String> isRevoked) {
         var request =
                 DescribeClients.newBuilder()
                         .addAllClientIds(
-                                clientIds.subList(0, Math.min(clientIds.size(), WILLS_MAX)));
+                                clientIds.subList(0, Math.min(clientIds.size(), CLIENT_IDS_MAX)));
         return nodes.ask(request.build(), TIMEOUT_MILLIS).answers().values().stream()
                 .flatMap(response -> response.getClientParts().getClientsList().stream())
                 .filter(Client::hasWill)
-                .map(client -> client.getWill().getTopic())
-                .distinct()
+                .collect(
+                        Collectors.toMap(
+                                Client::getClientId,
+                                client -> client.getWill().getTopic(),
+                                (first, _) -> first))
+                .values()
+                .stream()
                 .sorted()
                 .toList();
     }
@@ -94,15 +100,17 @@ public record UserLogins(NodeFanOut nodes, Predicate<String> isRevoked) {
                 .addAllClientIds(
                         logins.getClientIdsList().stream().sorted().limit(CLIENT_IDS_MAX).toList())
                 .addAllMatched(logins.getSettingsList().stream().distinct().toList())
-                .addAllMissingNodes(found.missingNodes());
+                .addAllMissingNodes(found.missingNodes())
+                .setConnectedWills(found.willTopics().size())
+                .addAllWillTopics(found.willTopics().stream().distinct().toList());
         if (logins.getConnections() > 0) {
             report.addMatched("MQTT connections");
         }
         if (!found.willTopics().isEmpty()) {
             report.addWarnings(
                     "the wills of its clients are dropped, so these topics keep their last value, such as online: "
-                            + String.join(", ", found.willTopics())
-                            + (logins.getConnections() > WILLS_MAX ? " and others" : "")
+                            + String.join(", ", report.getWillTopicsList())
+                            + (logins.getConnections() > CLIENT_IDS_MAX ? " and others" : "")
                             + "; correct a retained one with carillonctl retained set");
         }
         if (logins.getConsoleSessions() > 0) {

@@ -79,10 +79,7 @@ public final class SourceLogin implements Proof {
         checkedAt = accepted.askedAt();
         wasSuperuser = answer.isSuperuser();
         repeated = accepted.repeats() > 0 || login.password() == null;
-        password =
-                recheck.reusablePasswords() || repeated
-                        ? Password.REUSABLE
-                        : Password.UNTESTED;
+        password = recheck.reusablePasswords() || repeated ? Password.REUSABLE : Password.UNTESTED;
         confirmation = cached && recheck.intervalMillis() > 0 ? null : DONE;
         boolean repeatsEarly =
                 password == Password.UNTESTED
@@ -208,10 +205,14 @@ public final class SourceLogin implements Proof {
             repeated = true;
             password = Password.REUSABLE;
         } else if (password == Password.REUSABLE || named) {
-            withdrawn = source().path() + " no longer accepts its login (" + latest.detail() + ")"
-                    + (repeated || named
-                            ? ""
-                            : "; if clients have one-time passwords, set its reusablePasswords to false");
+            withdrawn =
+                    source().path()
+                            + " no longer accepts its login ("
+                            + latest.detail()
+                            + ")"
+                            + (repeated || named
+                                    ? ""
+                                    : "; if clients have one-time passwords, set its reusablePasswords to false");
             rules = SourceRules.always(false, withdrawn);
         } else {
             password = Password.USED_UP;

@@ -1,6 +1,7 @@
 package io.carillon.auth.stored;
 
 import io.carillon.auth.Identity;
+import io.carillon.auth.Proof;
 import io.carillon.auth.acl.AclException;
 import io.carillon.auth.acl.RuleSet;
 import io.carillon.auth.acl.StoredRules;
@@ -36,11 +37,18 @@ public final class AccessPolicy implements StoredRules {
     private volatile StoredSettings settings = StoredSettings.decode(null);
     private volatile boolean restricts;
     private volatile boolean userRules;
+    private volatile boolean hasPasswords;
+    private volatile Set<String> closedByPasswords = Set.of();
     private volatile Function<Identity, Set<String>> groupsOf = Identity::groups;
 
     /** Makes a disabled group also lock out the members that an ACL file declares. */
     public void findGroupsWith(Function<Identity, Set<String>> finder) {
         groupsOf = finder;
+    }
+
+    /** Sets the listeners that accept anonymous clients only until a password is stored. */
+    public void closeWithPasswords(Set<String> listeners) {
+        closedByPasswords = Set.copyOf(listeners);
     }
 
     /** Applies a row of a global table; null for a deleted row. */
@@ -61,6 +69,8 @@ public final class AccessPolicy implements StoredRules {
             settings = decodeSettings(value);
         } else if (key.equals(AccessTables.HAS_USER_RULES)) {
             userRules = value != null;
+        } else if (key.equals(AccessTables.DECOY)) {
+            hasPasswords = value != null;
         } else {
             return;
         }
@@ -105,6 +115,8 @@ public final class AccessPolicy implements StoredRules {
         copy.settings = settings;
         copy.restricts = restricts;
         copy.userRules = userRules;
+        copy.hasPasswords = hasPasswords;
+        copy.closedByPasswords = closedByPasswords;
         copy.groupsOf = groupsOf;
         return copy;
     }
@@ -120,6 +132,10 @@ public final class AccessPolicy implements StoredRules {
         }
         if (settings.denyAnonymous() && identity.proof().isAnonymous()) {
             return "anonymous access is turned off";
+        }
+        // Only logins: as with a password file, the stored messages of anonymous clients stay.
+        if (identity.proof().equals(Proof.ANONYMOUS) && isClosedByPasswords(identity.listener())) {
+            return "anonymous access ends with the first stored password: use credentials, or set auth.allowAnonymous";
         }
         String denial =
                 identity.account() instanceof UserAccount user ? user.state().denial() : null;
@@ -143,8 +159,18 @@ public final class AccessPolicy implements StoredRules {
         return groups.getOrDefault(name, Group.NONE).denial() != null;
     }
 
-    public boolean deniesAnonymous() {
-        return settings.denyAnonymous();
+    /** Whether a setting or the stored passwords keep anonymous clients off the listener. */
+    public boolean deniesAnonymous(String listener) {
+        return settings.denyAnonymous() || isClosedByPasswords(listener);
+    }
+
+    public boolean isClosedByPasswords(String listener) {
+        return hasPasswords && closedByPasswords.contains(listener);
+    }
+
+    /** Whether storing a password now would end anonymous access on a listener. */
+    public boolean isOpenUntilFirstPassword() {
+        return !hasPasswords && !settings.denyAnonymous() && !closedByPasswords.isEmpty();
     }
 
     boolean restricts() {

@@ -49,6 +49,7 @@ public final class AccessTables {
 
     /**
      * Written before the first stored password: the {@link StoredUser} that unknown names imitate.
+     * It is never deleted, so removing the last user does not restore anonymous access.
      */
     public static final String DECOY = "decoy";
 

@@ -36,6 +36,11 @@ public final class ProposedChange implements AccountCheck {
                                     ? UserState.ABSENT
                                     : UserState.ABSENT.next(key, new MetadataRow(key, value, 1)),
                             current.networks()));
+            if (value != null
+                    && policy.isOpenUntilFirstPassword()
+                    && !StoredUser.decode(value).hashes().isEmpty()) {
+                add(AccessTables.ACCESS.name(), AccessTables.DECOY, AccessTables.marker());
+            }
         } else {
             policy.apply(MetadataTable.global(table), key, value);
             global = true;

@@ -35,12 +35,12 @@ public record AuthConfig(
     public static final KeyGroup KEYS = new KeyGroup();
 
     public static final Key<AnonymousPolicy> ALLOW_ANONYMOUS =
-            KEYS.derived(
+            KEYS.adaptive(
                     KEYS.of(
                             "auth.allowAnonymous",
                             Types.choice(AnonymousPolicy.class),
                             "loopback",
-                            "Accept clients without credentials: true, false, or loopback (from this host only). auto is loopback, or false once an authentication method is configured"));
+                            "Accept clients without credentials: true, false, or loopback (from this host only). auto is loopback, or false once an authentication method is configured or a password is stored"));
 
     static final Key<ClientIdPolicy> CLIENT_ID =
             KEYS.of(

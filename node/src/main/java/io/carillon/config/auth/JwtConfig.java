@@ -75,7 +75,9 @@ public record JwtConfig(
                     "any account or workload of %s can request a token for any audience: set %s to accept only yours%s"
                             .formatted(issuer.orElseThrow(), key("requiredClaims"), anyToken));
         }
-        boolean ofProvider = keys.filter(each -> each instanceof PublicKeys.Url url && url.discovered()).isPresent();
+        boolean ofProvider =
+                keys.filter(each -> each instanceof PublicKeys.Url url && url.discovered())
+                        .isPresent();
         return ofProvider && audiences.isEmpty() && requirements.scopes().isEmpty()
                 ? Optional.of(
                         "the provider also issues tokens for other applications: set %s to accept only those for this broker%s"

@@ -121,8 +121,6 @@ public record PostgresSourceConfig(
                                                 source.get(BASE64_SALT))));
     }
 
-    
-
     @Override
     public Optional<List<String>> loginFields() {
         return login.map(ClientTemplate::fields);

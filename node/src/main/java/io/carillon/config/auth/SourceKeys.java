@@ -98,7 +98,11 @@ public final class SourceKeys {
     static final String REUSABLE_PASSWORDS_TEXT =
             "A rejected recheck always disconnects the client. Set false if clients have one-time passwords";
     private static final Key<Boolean> REUSABLE_PASSWORDS =
-            KEYS.of("authSources.*.reusablePasswords", Types.BOOLEAN, "true", REUSABLE_PASSWORDS_TEXT);
+            KEYS.of(
+                    "authSources.*.reusablePasswords",
+                    Types.BOOLEAN,
+                    "true",
+                    REUSABLE_PASSWORDS_TEXT);
     private static final Key<Boolean> SUPERUSERS_OF_ALL_LOGINS =
             KEYS.of(
                     "authSources.*.superusersOfAllLogins",
@@ -220,8 +224,7 @@ public final class SourceKeys {
                         source.get(NEXT_ON_DENY),
                         source.get(SUPERUSERS_OF_ALL_LOGINS),
                         new SourceConfig.Recheck(
-                                source.get(LOGIN_RECHECK),
-                                source.get(REUSABLE_PASSWORDS))));
+                                source.get(LOGIN_RECHECK), source.get(REUSABLE_PASSWORDS))));
     }
 
     public static boolean anyAuthenticates(Values values) {

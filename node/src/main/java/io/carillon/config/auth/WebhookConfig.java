@@ -125,7 +125,9 @@ public record WebhookConfig(
     private static final Key<Long> LOGIN_RECHECK = SourceKeys.loginRecheck(KEYS, "auth.http");
     private static final Key<Boolean> REUSABLE_PASSWORDS =
             KEYS.of(
-                    "auth.http.reusablePasswords", Types.BOOLEAN, "true",
+                    "auth.http.reusablePasswords",
+                    Types.BOOLEAN,
+                    "true",
                     SourceKeys.REUSABLE_PASSWORDS_TEXT);
 
     /** Empty without a URL. */

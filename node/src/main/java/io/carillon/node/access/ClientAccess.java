@@ -134,6 +134,7 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
                         environment.heapBytes(),
                         environment.allowsWeakCaches(),
                         config.networkNames());
+        stored.policy().closeWithPasswords(openByDefault(config));
         providers =
                 new IdentityProviders(
                         config,
@@ -162,7 +163,7 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
                     AccessSummary.of(
                             listener,
                             effective,
-                            stored.policy().deniesAnonymous(),
+                            stored.policy().deniesAnonymous(listener.name()),
                             checks(
                                     listener.access(),
                                     effective.passwords().isPresent()
@@ -242,6 +243,18 @@ public final class ClientAccess implements Reloadable, AutoCloseable {
                         this::tick, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
         AutoCloseable cancel = () -> ticks.cancel(false);
         parts.add("access timer", cancel);
+    }
+
+    /** The listeners that accept anonymous clients although no setting asks for that. */
+    private static Set<String> openByDefault(CarillonConfig config) {
+        if (config.isGiven(AuthConfig.ALLOW_ANONYMOUS)
+                || config.auth().allowAnonymous() == AnonymousPolicy.FALSE) {
+            return Set.of();
+        }
+        return config.listeners().values().stream()
+                .filter(listener -> listener.access().allowAnonymous().isEmpty())
+                .map(ListenerConfig::name)
+                .collect(Collectors.toSet());
     }
 
     /** Adds the limits of tokens and the topics of features to the ACLs. */

@@ -324,7 +324,7 @@ public record AdminApi(
                         streams,
                         core.time()));
         services.add(new BanService(core.bans(), nodes));
-        services.add(new LimitService(core.metadata()));
+        services.add(new LimitService(changes.store()));
         services.add(
                 new BackupService(
                         nodes,

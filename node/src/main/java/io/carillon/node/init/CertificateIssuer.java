@@ -84,7 +84,7 @@ record CertificateIssuer(CaDirectory files, CertificateAuthority ca, int days, P
             PublicKey key = CaDirectory.read(each).getPublicKey();
             if (key.equals(current)) {
                 out.println(
-                        "The key is unchanged, so a stolen device could use the new certificate too. To revoke only an earlier one, run: carillonctl cert revoke "
+                        "The key is unchanged, so a stolen device could use the new certificate too. To revoke only an earlier one, run: carillonctl cert revoke --keep-key "
                                 + ShellWord.of(each.toString()));
             } else if (listed.add(key)) {
                 out.println(

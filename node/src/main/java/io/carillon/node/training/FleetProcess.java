@@ -76,10 +76,10 @@ public record FleetProcess(
             users.add(Fleet.user(i) + ",devices," + hash);
         }
         Files.write(Path.of("users.csv"), users);
-        carillonctl("user import users.csv");
+        carillonctl("user import users.csv --yes");
+        carillonctl("access set --anonymous deny --default deny --yes");
         carillonctl("acl allow all +/dev/%u/# +/all --group devices");
         carillonctl("acl allow all +/dev/# --group backends");
-        carillonctl("access set --anonymous deny --default deny");
         return password.secret();
     }
 

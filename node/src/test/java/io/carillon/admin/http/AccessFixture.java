@@ -8,6 +8,7 @@ import io.carillon.testing.Carillonctl;
 import io.carillon.testing.UserClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -30,6 +31,17 @@ abstract class AccessFixture {
                         folder);
     }
 
+    /** Starts a node that accepts anonymous clients beside its users. */
+    void startMixed(String... settings) throws Exception {
+        start(
+                Stream.concat(Stream.of("auth.allowAnonymous=loopback"), Stream.of(settings))
+                        .toArray(String[]::new));
+    }
+
+    void allowByDefault() throws IOException {
+        ok("PATCH access", "{'allowByDefault':true}");
+    }
+
     @AfterEach
     void stop() {
         if (node != null) {
@@ -50,6 +62,15 @@ abstract class AccessFixture {
 
     void command(String pattern, String line) {
         ctl.expect(pattern, line.split(" "));
+    }
+
+    /** Writes a manifest, and returns the command that applies it. */
+    String applying(String manifest) throws IOException {
+        return "apply -f " + Files.writeString(folder.resolve("manifest.yaml"), manifest);
+    }
+
+    void fails(int exit, String pattern, String line) {
+        ctl.expect(exit, pattern, line.split(" "));
     }
 
     /** Returns the new user's secret. */

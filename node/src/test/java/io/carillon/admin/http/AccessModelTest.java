@@ -74,6 +74,7 @@ final class AccessModelTest extends AccessFixture {
         for (String user : List.of("ann", "ben", "root")) {
             secrets.put(user, device(user));
         }
+        allowByDefault();
         ok("PUT acl", "{'rules':[{'allow':'all','topics':['#']}]}");
         for (String user : AccessModel.USERS) {
             ok("PATCH users/" + user, "{'addGroups':['g2']}");
@@ -147,7 +148,9 @@ final class AccessModelTest extends AccessFixture {
                     change(
                             before,
                             "PATCH access",
-                            "{'denyByDefault':" + model.toggle("deny by default") + "}");
+                            model.toggle("deny by default")
+                                    ? "{'denyByDefault':true}"
+                                    : "{'allowByDefault':true}");
             case 8 -> disableAndDelete(group);
             case 9 -> lockOut(user);
             case 10, 11 -> editFile(user);

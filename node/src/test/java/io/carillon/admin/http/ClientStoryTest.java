@@ -142,8 +142,8 @@ final class ClientStoryTest extends AccessFixture {
 
     @Test
     void anAclCheckTakesGroupsAndAttributes() throws IOException {
+        command("is dropped", "access set --default deny --yes");
         command("added", "acl allow publish a --group two");
-        command("is dropped", "access set --default deny");
         String check =
                 "GET acl-check?user=u&action=publish&topic=a&attributes%5Bsite%5D=north&groups=one";
         assertEquals(List.of("false"), rows(ok(check, ""), "nodes", "allowed"));

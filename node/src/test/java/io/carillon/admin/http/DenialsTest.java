@@ -88,11 +88,11 @@ final class DenialsTest extends AccessFixture {
 
     @Test
     void aSparkplugCertificateFollowsThePermissionForItsBirth() throws Exception {
-        start("cluster.shards=1", "mqtt.sparkplugAware=true");
+        startMixed("cluster.shards=1", "mqtt.sparkplugAware=true");
+        ok("PATCH access", "{'denyByDefault':true}");
         command("added", "acl allow subscribe # $sparkplug/#");
         command("added", "acl allow publish marker");
         command("added", "acl allow publish spBv1.0/# --group edges --no-retain");
-        ok("PATCH access", "{'denyByDefault':true}");
         String secret = device("edge");
         ok("PATCH users/edge", "{'addGroups':['edges']}");
         try (UserClient edge = connect("edge", secret)) {

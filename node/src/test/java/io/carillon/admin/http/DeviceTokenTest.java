@@ -198,15 +198,18 @@ final class DeviceTokenTest extends AccessFixture {
         assertEquals(ReasonCode.SUCCESS, login("", token("ann")));
 
         provider.down = true;
-        start("auth.jwt.issuer=" + provider.url());
+        start("auth.jwt.issuer=" + provider.url(), "auth.jwt.audience=mqtt");
         assertEquals(ReasonCode.SUCCESS, login("", token("ann")));
         assertEquals(ReasonCode.BAD_USER_NAME_OR_PASSWORD, login("", withdrawn));
         await().until(() -> readiness() == 200);
 
-        start("auth.jwt.issuer=" + provider.url() + "/other");
+        start("auth.jwt.issuer=" + provider.url() + "/other", "auth.jwt.audience=mqtt");
         assertEquals(ReasonCode.SERVER_UNAVAILABLE, login("", token("ann")));
         assertEquals(503, readiness());
-        start("auth.jwt.issuer=" + provider.url() + "/other", "auth.jwt.readyWithoutKeys=true");
+        start(
+                "auth.jwt.issuer=" + provider.url() + "/other",
+                "auth.jwt.audience=mqtt",
+                "auth.jwt.readyWithoutKeys=true");
         await().until(() -> readiness() == 200);
     }
 
@@ -215,6 +218,7 @@ final class DeviceTokenTest extends AccessFixture {
         provider = new FakeProvider();
         String[] settings = {
             "auth.jwt.issuer=" + provider.url(),
+            "auth.jwt.requiredClaims=sub",
             "auth.jwt.introspection.clientId=broker",
             "auth.jwt.introspection.clientSecretFile="
                     + Files.writeString(folder.resolve("secret"), "s")
@@ -382,7 +386,7 @@ final class DeviceTokenTest extends AccessFixture {
 
     @Test
     void aListenerCanIgnoreTheSuffixOfTheAwsSdk() throws Exception {
-        start(
+        startMixed(
                 "listeners.tcp.auth.ignoreSdkSuffix=true",
                 "listeners.plain.type=mqtt",
                 "listeners.plain.bind=127.0.0.1:0");

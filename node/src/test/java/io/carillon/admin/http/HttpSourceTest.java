@@ -261,7 +261,7 @@ final class HttpSourceTest extends AccessFixture {
                             .contains("authSources.old allows it"));
             command("authSources.old allows it", "acl check -u ann publish other");
             service = request -> request.startsWith("/user") ? "200 " : "403 ";
-assertTrue(ann.publishes("a"));
+            assertTrue(ann.publishes("a"));
             ctl.expect(1, "publish +deny", "auth-source", "test", "old", "--publish", "a");
             command("invalidate +ok", "auth-source invalidate");
             assertFalse(ann.publishes("a"));

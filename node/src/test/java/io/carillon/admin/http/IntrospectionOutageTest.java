@@ -44,7 +44,8 @@ final class IntrospectionOutageTest {
         JwtConfig config =
                 Configs.read(
                                 "auth: {jwt: {introspection: {clientId: broker, cache: 1s}}}",
-                                "auth.jwt.issuer=" + provider.url(), "auth.jwt.requiredClaims=sub",
+                                "auth.jwt.issuer=" + provider.url(),
+                                "auth.jwt.requiredClaims=sub",
                                 "auth.jwt.introspection.clientSecretFile="
                                         + Files.writeString(folder.resolve("secret"), "s"))
                         .auth()

@@ -48,7 +48,7 @@ final class ListenerAccessTest extends AccessFixture {
 
     @Test
     void aListenerThatIgnoresPasswordsTreatsUsersAsAnonymous() throws Exception {
-        start("listeners.tcp.auth.ignorePasswords=true");
+        startMixed("listeners.tcp.auth.ignorePasswords=true");
         String secret = device("ann");
         assertFalse(login("ann", "wrong").isError());
         ok("PATCH access", "{'denyAnonymous':true}");

@@ -77,6 +77,7 @@ final class MistakenInputTest extends AccessFixture {
 
     @Test
     void twoEmptyScopesCanOnlyRestrictTheGlobalRules() throws Exception {
+        allowByDefault();
         String empty = "{'user':'','group':'',";
         String kept = "'rules':[{'deny':'all','topics':['global']},";
         String wider = kept + "{'allow':'all','topics':['#']}]}";

@@ -38,7 +38,9 @@ import org.junit.jupiter.api.Test;
 final class OfflineAccessTest extends AccessFixture {
     @Test
     void delayedMessagesAndWillsFollowTheirAuthorsAccountsAcrossARestart() throws Exception {
-        String[] settings = {"delayed.enabled=true", "cluster.shards=1"};
+        String[] settings = {
+            "auth.allowAnonymous=loopback", "delayed.enabled=true", "cluster.shards=1"
+        };
         start(settings);
         ok("PATCH access", "{'denyByDefault':true}");
         ok(
@@ -115,7 +117,7 @@ final class OfflineAccessTest extends AccessFixture {
 
     @Test
     void onlyARevocationDropsTheWillOfADisconnectedClient() throws Exception {
-        start("cluster.shards=1");
+        startMixed("cluster.shards=1");
         try (UserClient watcher = connect(null, null);
                 UserClient ann =
                         new UserClient(mqtt(), "a", "ann", device("ann"), 0, "revoked").accepted();
@@ -188,6 +190,7 @@ final class OfflineAccessTest extends AccessFixture {
                 ok("GET explain?clientId=c&topic=a", "")
                         .toString()
                         .contains("retained message is withheld"));
+        allowByDefault();
         assertTrue(
                 ok("PUT acl", "{'rules':[{'allow':'all','topics':['a']}]}")
                         .toString()

@@ -30,7 +30,7 @@ final class QueueOverflowTest extends AccessFixture {
 
     @Test
     void finalizeEnablesBorrowingAndACutBackLeavesAVisibleGap() throws Exception {
-        start("node.initialFeatureLevel=2", "storage.queueBudget=0", "storage.fsync=os");
+        startMixed("node.initialFeatureLevel=2", "storage.queueBudget=0", "storage.fsync=os");
         subscribeAndLeave();
         assertFalse(client().contains("\"mayBorrow\":true"));
         command(
@@ -59,14 +59,14 @@ final class QueueOverflowTest extends AccessFixture {
                 "classes.backends.queue.maxBytes=64MiB"
             })
     void aConfiguredValueFixesTheLimits(String setting) throws Exception {
-        start("classes.backends.users=ann", setting);
+        startMixed("classes.backends.users=ann", setting);
         subscribeAndLeave();
         assertTrue(explain().contains("0 of at most"));
     }
 
     @Test
     void aProtectedClassOverridesTheDropPolicy() throws Exception {
-        start(
+        startMixed(
                 DISCONNECT_KEY + "=false",
                 "mqtt.queue.policy=drop-oldest",
                 "classes.backends.users=ann",
@@ -103,7 +103,7 @@ final class QueueOverflowTest extends AccessFixture {
     @ParameterizedTest
     @CsvSource({"1, 0", "2, 0", "2, 600"})
     void aDefaultListenerClosesOnTemporaryRejectionsOnly(int qos, int expiry) throws Exception {
-        start(
+        startMixed(
                 "mqtt.publishTimeout=2s",
                 "workQueues.jobs.filter=a",
                 "workQueues.jobs.maxMessages=1");
@@ -119,7 +119,7 @@ final class QueueOverflowTest extends AccessFixture {
     }
 
     private void startProtected() throws Exception {
-        start(
+        startMixed(
                 DISCONNECT_KEY + "=false",
                 "classes.backends.users=ann",
                 "classes.backends.whenFull=slow",

@@ -34,7 +34,7 @@ final class RestoredPermissionTest extends AccessFixture {
     @EnumSource
     void theBacklogArrivesWithoutAReconnect(Source source) throws Exception {
         writeFile(false);
-        start("acl.file=" + folder.resolve("acl.yaml"));
+        startMixed("acl.file=" + folder.resolve("acl.yaml"));
         ok("PUT groups/quiet", DENY + "}");
         try (UserClient ann = subscriber();
                 UserClient writer = connect(null, null)) {
@@ -56,7 +56,7 @@ final class RestoredPermissionTest extends AccessFixture {
 
     @Test
     void nothingIsWithheldWhileARollbackIsPossible() throws Exception {
-        start("node.initialFeatureLevel=2");
+        startMixed("node.initialFeatureLevel=2");
         try (UserClient ann = subscriber();
                 UserClient writer = connect(null, null)) {
             deny(Source.USER, true);

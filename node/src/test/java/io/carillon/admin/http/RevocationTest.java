@@ -79,12 +79,12 @@ final class RevocationTest extends AccessFixture {
             assertTrue(other.publishes("$delayed/3000/b") && other.publishes("kept/other", true));
             assertTrue(other.subscribes("+"));
             command(
-                    "1 pending wills, 1 delayed messages, 2 sessions, 1 retained messages. API tokens: shop",
+                    "2 pending wills, 1 delayed messages, 2 sessions, 1 retained messages. API tokens: shop",
                     "user revoke pump --dry-run --delete-sessions --delete-retained");
             assertTrue(pump.publishes("still/allowed"));
 
             command(
-                    "1 pending wills, 1 delayed messages, 0 sessions",
+                    "2 pending wills, 1 delayed messages, 0 sessions",
                     "user revoke pump --reason stolen");
             pump.expectRevoked();
             assertEquals(List.of("other"), rows(ok("GET delayed", ""), "messages", "userName"));

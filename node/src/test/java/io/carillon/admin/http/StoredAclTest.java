@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class StoredAclTest extends AccessFixture {
     @Test
     void changesApplyToConnectedClientsAndExplainNamesTheRule() throws Exception {
-        start();
+        startMixed();
         try (UserClient ann =
                         new UserClient(mqtt(), "c", "ann", device("ann"), 0, null).accepted();
                 UserClient other = connect(null, null)) {
@@ -41,7 +41,7 @@ final class StoredAclTest extends AccessFixture {
 
     @Test
     void aDryRunListsExactlyWhatClientsWouldLose() throws Exception {
-        start();
+        startMixed();
         try (UserClient durable =
                         new UserClient(mqtt(), "a", "ann", device("ann"), 60, "x/will").accepted();
                 UserClient clean = new UserClient(mqtt(), "b", null, null, 0, null).accepted();
@@ -104,7 +104,7 @@ final class StoredAclTest extends AccessFixture {
 
     @Test
     void willsAndRetainedMessagesFollowTheirAuthorsOwnRules() throws Exception {
-        start();
+        startMixed();
         String secret = device("ann");
         ok("PATCH access", "{'denyByDefault':true}");
         command("is added", "acl allow subscribe #");
@@ -122,7 +122,7 @@ final class StoredAclTest extends AccessFixture {
             new UserClient(mqtt(), "a", "ann", secret, 0, "kept").accepted().close();
             assertEquals("kept", watcher.nextTopic());
         }
-        start();
+        startMixed();
         try (UserClient watcher = connect(null, null)) {
             assertTrue(watcher.subscribes("revoked") && watcher.subscribes("kept"));
             assertEquals("kept", watcher.nextTopic());

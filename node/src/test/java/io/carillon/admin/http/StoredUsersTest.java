@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 final class StoredUsersTest extends AccessFixture {
     @Test
     void aFreshNodeIsSecuredWithoutARestartAndStaysSo() throws Exception {
-        start();
+        startMixed();
         assertEquals(SUCCESS, login("any", "name"));
         command("anonymous +config +tcp \\(loopback\\)", "access show");
         String secret =
@@ -30,13 +30,14 @@ final class StoredUsersTest extends AccessFixture {
                         .filter(line -> line.matches("cs_[\\w-]{32}"))
                         .findFirst()
                         .orElseThrow();
+        allowByDefault();
         command("access set --default deny", "acl allow all devices/%u/# --group devices");
         try (UserClient anonymous = connect(null, null)) {
             command(
                     "connect .*anonymous access is turned off",
                     "access set --anonymous deny --dry-run");
             assertTrue(anonymous.publishes("a"));
-            command("are changed", "access set --anonymous deny --default deny");
+            command("are changed", "access set --anonymous deny --default deny --yes");
             anonymous.expectRevoked();
         }
         assertSecured(secret);

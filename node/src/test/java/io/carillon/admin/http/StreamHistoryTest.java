@@ -82,6 +82,7 @@ final class StreamHistoryTest {
         ok("POST publish/a/open", "1");
         ok("POST publish/a/secret", "2");
         ok("POST publish/b", "3");
+        ok("PATCH access", "{'allowByDefault':true}");
         ok(
                 "PUT users/ann",
                 "{'rules':[{'deny':'subscribe','topics':['a/secret']},{'allow':'subscribe','topics':['a/#','$stream/s/a/#']}]}");

@@ -108,6 +108,7 @@ final class UndoTest {
     @Test
     void aPlanDoesNotAdviseWhatTheFileDoes() throws IOException {
         String rules = "acl: {rules: [{allow: all, topics: [a]}]}\n";
+        run(0, "changed", "access set --default allow");
         apply(0, "--default deny", rules, "--dry-run");
         assertFalse(
                 apply(0, "2 changes", rules + "access: {denyByDefault: true}", "--dry-run")
@@ -206,6 +207,7 @@ final class UndoTest {
 
     @Test
     void anUndoGrantsNoAccessThatNeverExisted() throws IOException {
+        run(0, "changed", "access set --default allow");
         apply(
                 0,
                 "3 changes",
@@ -234,6 +236,7 @@ final class UndoTest {
 
     @Test
     void aSharedDenyRuleStaysWhileItLimitsALaterAllowRule() throws IOException {
+        run(0, "changed", "access set --default allow");
         String guarded =
                 id(
                         apply(

@@ -94,7 +94,12 @@ final class TokenPolicyTest {
             String setting, String members, String type, X509Certificate certificate)
             throws Exception {
         JwtConfig config =
-                Configs.read("", "auth.jwt.issuer=http://127.0.0.1", "auth.jwt.keys=http://127.0.0.1/keys", "auth.jwt.algorithms=ES256", "auth.jwt." + setting)
+                Configs.read(
+                                "",
+                                "auth.jwt.issuer=http://127.0.0.1",
+                                "auth.jwt.keys=http://127.0.0.1/keys",
+                                "auth.jwt.algorithms=ES256",
+                                "auth.jwt." + setting)
                         .auth()
                         .issuers()
                         .getFirst();

@@ -119,7 +119,7 @@ final class CaCommandTest {
         run(1, "signature is wrong", "issue a --csr DIR/a.csr");
         request(keys.getPublic(), keys.getPrivate());
         run(0, "Issued", "issue --csr DIR");
-        assertFalse(run(0, "The key is unchanged", "issue --csr DIR --replace").contains("--key"));
+        assertFalse(run(0, "The key is unchanged", "issue --csr DIR --replace").contains(" --key"));
         assertEquals(keys.getPublic(), verified("devices/a").getPublicKey());
         assertEquals("CN=a", verified("devices/a").getSubjectX500Principal().getName());
     }

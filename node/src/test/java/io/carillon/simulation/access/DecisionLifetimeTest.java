@@ -1,8 +1,5 @@
 package io.carillon.simulation.access;
 
-import java.util.stream.IntStream;
-import java.util.HashMap;
-import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,8 +12,11 @@ import io.carillon.mqtt.packet.Will;
 import io.carillon.simulation.world.SimAuthService;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -126,7 +126,8 @@ final class DecisionLifetimeTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aOneTimePasswordHoldsUntilItsUserIsNamed(boolean superuser, @TempDir Path directory) throws IOException {
+    void aOneTimePasswordHoldsUntilItsUserIsNamed(boolean superuser, @TempDir Path directory)
+            throws IOException {
         startWithOneTimePasswords(directory);
         AtomicInteger uses = new AtomicInteger();
         service.logins =
@@ -178,7 +179,8 @@ final class DecisionLifetimeTest {
 
     @Test
     void accountsThatAreDeletedBeforeTheirFirstRecheckAreDisconnected() {
-        List<AccessBench.Reader> fleet = IntStream.range(0, 40).mapToObj(i -> withPassword("pump-" + i)).toList();
+        List<AccessBench.Reader> fleet =
+                IntStream.range(0, 40).mapToObj(i -> withPassword("pump-" + i)).toList();
         service.logins = _ -> DENY;
         invalidate(null);
         bench.run(5_000);
@@ -196,7 +198,8 @@ final class DecisionLifetimeTest {
     }
 
     @Test
-    void besideOneTimePasswordsAnAccountThatIsDeletedSoonAfterItsLoginIsDisconnected(@TempDir Path directory) throws IOException {
+    void besideOneTimePasswordsAnAccountThatIsDeletedSoonAfterItsLoginIsDisconnected(
+            @TempDir Path directory) throws IOException {
         startWithOneTimePasswords(directory);
         AccessBench.Reader reader = withPassword("ann");
         bench.run(10_000);

@@ -7,6 +7,7 @@ import io.carillon.api.v1.AclServiceGrpc;
 import io.carillon.api.v1.AclServiceGrpc.AclServiceBlockingStub;
 import io.carillon.api.v1.GetAccessSettingsRequest;
 import io.carillon.api.v1.UpdateAccessSettingsRequest;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,7 +39,9 @@ final class AccessCommand {
                         .collect(Collectors.joining(", ")));
         table.row(
                 "default",
-                settings.getDenyByDefault() ? "deny" : "config",
+                settings.getDenyByDefault()
+                        ? "deny"
+                        : settings.getAllowByDefault() ? "allow" : "config",
                 String.join(", ", settings.getDefaultAllowListenersList()));
         ctl.out().show(settings, table);
     }
@@ -53,21 +56,31 @@ final class AccessCommand {
                     @Nullable String anonymous,
             @Option(
                             names = "--default",
-                            paramLabel = "deny|config",
+                            paramLabel = "deny|allow|config",
                             description =
-                                    "Deny what no rule allows: always, or only where there is an ACL file.")
+                                    "What no rule allows: deny it, or allow it unless there is an ACL file. config is like allow, but accepts no new allow rules.")
                     @Nullable String unmatched,
-            @Mixin DryRun dryRun) {
+            @Mixin DryRun dryRun,
+            @Mixin Lockout lockout) {
         if (anonymous == null && unmatched == null) {
             throw new Problem(Problem.Kind.WRONG_ARGUMENTS, "give --anonymous, --default or both");
         }
         UpdateAccessSettingsRequest.Builder request =
                 UpdateAccessSettingsRequest.newBuilder().setDryRun(dryRun.enabled);
         if (anonymous != null) {
-            request.setDenyAnonymous(denies(anonymous));
+            request.setDenyAnonymous(oneOf(anonymous, "deny", "config").equals("deny"));
         }
         if (unmatched != null) {
-            request.setDenyByDefault(denies(unmatched));
+            request.setDenyByDefault(oneOf(unmatched, "deny", "allow", "config").equals("deny"))
+                    .setAllowByDefault(unmatched.equals("allow"));
+        }
+        if (!dryRun.enabled && (request.getDenyAnonymous() || request.getDenyByDefault())) {
+            ctl.previewConnectionsOnly();
+            lockout.confirm(
+                    ctl,
+                    stub().updateAccessSettings(request.clone().setDryRun(true).build())
+                            .getImpact(),
+                    "These settings lock out connected clients");
         }
         dryRun.report(
                 ctl,
@@ -77,15 +90,17 @@ final class AccessCommand {
         dryRun.note(ctl, request.getDenyByDefault(), Consequences.MAY_DROP_WILLS);
     }
 
-    private static boolean denies(String value) {
-        if (!value.equals("deny") && !value.equals("config")) {
+    private static String oneOf(String value, String... choices) {
+        if (!List.of(choices).contains(value)) {
             throw new Problem(
                     Problem.Kind.WRONG_ARGUMENTS,
                     "unknown value '"
                             + value
-                            + "'; use deny, or config to follow the configuration");
+                            + "'; use "
+                            + String.join(" or ", choices)
+                            + " to follow the configuration");
         }
-        return value.equals("deny");
+        return value;
     }
 
     private AclServiceBlockingStub stub() {

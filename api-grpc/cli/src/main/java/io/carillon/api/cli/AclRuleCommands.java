@@ -46,8 +46,7 @@ final class AclRuleCommands {
                     .getAcl(GetAclRequest.newBuilder().setUser(user).setGroup(group).build());
         }
 
-        AccessChange edit(DryRun dryRun, Consumer<List<AclRule>> change) {
-            Acl current = read();
+        AccessChange edit(Acl current, boolean dryRun, Consumer<List<AclRule>> change) {
             List<AclRule> rules = new ArrayList<>(current.getRulesList());
             change.accept(rules);
             return parent.stub()
@@ -57,7 +56,7 @@ final class AclRuleCommands {
                                     .setGroup(group)
                                     .addAllRules(rules)
                                     .setIfRevision(current.getRevision())
-                                    .setDryRun(dryRun.enabled)
+                                    .setDryRun(dryRun)
                                     .build());
         }
     }
@@ -103,25 +102,27 @@ final class AclRuleCommands {
         @Mixin DryRun dryRun = new DryRun();
 
         void add(AclRule.Builder effect) {
+            dryRun.report(parent.ctl, editWith(effect, dryRun.enabled), "The rule is added.");
+            dryRun.note(parent.ctl, !effect.getDeny().isEmpty(), Consequences.MAY_DROP_WILLS);
+        }
+
+        AccessChange editWith(AclRule.Builder effect, boolean onlyPreview) {
             AclRule rule =
-                    effect.addAllTopics(topics)
+                    effect.clone()
+                            .addAllTopics(topics)
                             .addAllClients(clients)
                             .setAnonymous(anonymous)
                             .build();
             for (int attempt = 1; ; attempt++) {
                 try {
-                    dryRun.report(
-                            parent.ctl,
-                            edit(
-                                    dryRun,
-                                    rules -> {
-                                        if (!rules.contains(rule)) {
-                                            rules.add(rule);
-                                        }
-                                    }),
-                            "The rule is added.");
-                    dryRun.note(parent.ctl, !rule.getDeny().isEmpty(), Consequences.MAY_DROP_WILLS);
-                    return;
+                    return edit(
+                            read(),
+                            onlyPreview,
+                            rules -> {
+                                if (!rules.contains(rule)) {
+                                    rules.add(rule);
+                                }
+                            });
                 } catch (StatusRuntimeException e) {
                     if (e.getStatus().getCode() != Status.Code.ABORTED || attempt == ATTEMPTS) {
                         throw e;
@@ -154,9 +155,15 @@ final class AclRuleCommands {
 
     @Command(name = "deny", description = "Adds a deny rule, which overrides all allow rules.")
     static final class Deny extends Add {
+        @Mixin Lockout lockout = new Lockout();
+
         @Override
         public void run() {
-            add(AclRule.newBuilder().setDeny(action));
+            AclRule.Builder rule = AclRule.newBuilder().setDeny(action);
+            if (!dryRun.enabled) {
+                lockout.announce(parent.ctl, () -> editWith(rule, true).getImpact());
+            }
+            add(rule);
         }
     }
 
@@ -167,9 +174,19 @@ final class AclRuleCommands {
 
         @Mixin DryRun dryRun = new DryRun();
 
+        @Mixin Lockout lockout = new Lockout();
+
         @Override
         public void run() {
-            dryRun.report(parent.ctl, edit(dryRun, this::remove), "The rule is removed.");
+            // One revision for both calls, so that the number means the same rule.
+            Acl current = read();
+            if (!dryRun.enabled) {
+                lockout.announce(parent.ctl, () -> edit(current, true, this::remove).getImpact());
+            }
+            dryRun.report(
+                    parent.ctl,
+                    edit(current, dryRun.enabled, this::remove),
+                    "The rule is removed.");
             dryRun.note(parent.ctl, true, Consequences.MAY_DROP_WILLS);
         }
 

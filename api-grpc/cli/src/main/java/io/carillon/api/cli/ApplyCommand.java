@@ -9,6 +9,7 @@ import io.carillon.api.cli.output.Cell;
 import io.grpc.Channel;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
@@ -64,10 +65,15 @@ final class ApplyCommand implements Runnable {
             description = "Change nothing if a sink or bridge would discard queued messages.")
     boolean keepBacklog;
 
+    @Mixin Lockout lockout = new Lockout();
+
     @Override
     public void run() {
         if (maxDeletes < 0) {
             throw new Problem(Problem.Kind.WRONG_ARGUMENTS, "--max-deletes must be 0 or more");
+        }
+        if (!dryRun) {
+            ctl.previewConnectionsOnly();
         }
         ChangeScope scope = new ChangeScope();
         try (Manifest manifest = new Manifest()) {
@@ -76,7 +82,8 @@ final class ApplyCommand implements Runnable {
                             file,
                             ctl.environment(),
                             () -> scope.attach(connect()),
-                            new ApplyOptions(prune, owner, takeOver, issueTokens, keepBacklog));
+                            new ApplyOptions(
+                                    prune, owner, takeOver, issueTokens, keepBacklog, dryRun));
             plan.warnings().forEach(each -> ctl.out().note("Warning: " + Cell.printable(each)));
             if (dryRun) {
                 execute(plan, "");
@@ -87,6 +94,10 @@ final class ApplyCommand implements Runnable {
                                 .formatted(plan.deletions(), maxDeletes));
             }
             if (!dryRun) {
+                lockout.announce(ctl, plan::losses);
+                if (plan.storesPasswords()) {
+                    lockout.confirmPassword(ctl);
+                }
                 execute(plan, plan.changes() + plan.labels() == 0 ? "" : begin(scope, plan));
             }
         }

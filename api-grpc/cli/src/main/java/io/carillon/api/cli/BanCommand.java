@@ -87,13 +87,15 @@ final class BanCommand {
                             paramLabel = "TEXT",
                             defaultValue = "",
                             description = "Reason for the ban, shown by `ban list`.")
-                    String reason) {
+                    String reason,
+            @Mixin Lockout lockout) {
         Ban.Builder ban = whom.ban().setReason(reason);
         if (time != null) {
             ban.setUntil(
                     Timestamp.newBuilder()
                             .setSeconds(Instant.now().plus(duration(time)).getEpochSecond()));
         }
+        lockout.announce(ctl, () -> new BanPreview(ban.build()).impact(ctl.calls()));
         AddBanResponse done = stub().addBan(AddBanRequest.newBuilder().setBan(ban).build());
         noteMissing(ctl, done.getMissingNodesList());
         ctl.out().done(done, ban.getValue() + " is banned.");

@@ -1,5 +1,6 @@
 package io.carillon.api.cli;
 
+import io.carillon.api.PreviewHeader;
 import io.carillon.api.cli.connect.AdminConnection;
 import io.carillon.api.cli.connect.Contexts;
 import io.carillon.api.cli.connect.NodeAddress;
@@ -8,6 +9,9 @@ import io.carillon.api.cli.output.Format;
 import io.carillon.api.cli.output.Output;
 import io.carillon.api.cli.output.Screen;
 import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 import java.nio.charset.Charset;
 import java.util.Iterator;
 import java.util.List;
@@ -105,6 +109,7 @@ final class Carillonctl implements AutoCloseable {
     private final Map<String, String> environment;
     private @Nullable AdminConnection link;
     private @Nullable Output output;
+    private final Metadata headers = new Metadata();
 
     Carillonctl(Map<String, String> environment) {
         this.environment = environment;
@@ -121,7 +126,14 @@ final class Carillonctl implements AutoCloseable {
             open = AdminConnection.open(target(), environment, timeoutSeconds);
             link = open;
         }
-        return open.calls();
+        return ClientInterceptors.intercept(
+                open.calls(), MetadataUtils.newAttachHeadersInterceptor(headers));
+    }
+
+    /** Limits this command's further dry runs to connected clients. */
+    void previewConnectionsOnly() {
+        headers.discardAll(PreviewHeader.KEY);
+        headers.put(PreviewHeader.KEY, PreviewHeader.CONNECTIONS);
     }
 
     /** The target from the options, completed from the context. */

@@ -57,7 +57,7 @@ final class ClientCertCommands {
     @Command(
             name = "revoke",
             description =
-                    "Rejects a client certificate on all nodes, closes its connections and drops their wills. The user's other certificates keep working.")
+                    "Rejects a client certificate and its renewals on all nodes, closes their connections and drops their wills. The user's certificates with other keys keep working.")
     static final class Revoke extends Subcommand {
         @Parameters(paramLabel = "FILE", arity = "0..1", description = "The certificate (PEM).")
         @Nullable Path file;
@@ -71,8 +71,13 @@ final class ClientCertCommands {
         @Option(
                 names = "--key",
                 description =
-                        "Also reject every other certificate with its key, such as renewals. Use it for a stolen key.")
+                        "Revoke its key even if connected clients with another name share it.")
         boolean key;
+
+        @Option(
+                names = "--keep-key",
+                description = "Keep the other certificates with its key valid, such as renewals.")
+        boolean keepKey;
 
         @Option(
                 names = "--reason",
@@ -88,6 +93,7 @@ final class ClientCertCommands {
                                             .setCertificate(pem(file))
                                             .setSerial(serial)
                                             .setKey(key)
+                                            .setKeepKey(keepKey)
                                             .setReason(reason)
                                             .build());
             RevokedCertificate revoked = change.getRevoked();
@@ -99,11 +105,13 @@ final class ClientCertCommands {
                                     file == null
                                             ? revoked.getSerial()
                                             : "of " + revoked.getSubject(),
-                                    change.hasClosed() ? " " + describe(change.getClosed()) : "",
+                                    change.hasClosed()
+                                            ? " " + describe(change.getClosed(), revoked)
+                                            : "",
                                     revoked.getId()));
         }
 
-        private String describe(CertificateConnections closed) {
+        private String describe(CertificateConnections closed, RevokedCertificate revoked) {
             int count = closed.getCount();
             String result =
                     count == 0
@@ -116,7 +124,7 @@ final class ClientCertCommands {
                                             count > closed.getClientIdsCount()
                                                     ? " and others"
                                                     : "");
-            return key
+            return revoked.getScope().equals("key")
                     ? result
                     : result
                             + " Other certificates with its key stay valid; FILE --key revokes them too.";

@@ -138,7 +138,7 @@ final class Examples {
             limit remove --client pump-7
             cert list
             cert reload
-            cert revoke devices/pump-7.pem --key --reason stolen
+            cert revoke devices/pump-7.pem --reason stolen
             cert revocations
             cert reinstate 5f2b8c1d9e4a70365f2b8c1d9e4a70365f2b8c1d9e4a70365f2b8c1d9e4a7036
             cert bind pump-7 pump-7.pem

@@ -78,7 +78,17 @@ final class GroupCommand {
     }
 
     @Command(description = "Disconnects all members and rejects their logins.")
-    void disable(@Parameters(paramLabel = "NAME") String name, @Mixin DryRun dryRun) {
+    void disable(
+            @Parameters(paramLabel = "NAME") String name,
+            @Mixin DryRun dryRun,
+            @Mixin Lockout lockout) {
+        if (!dryRun.enabled) {
+            lockout.announce(
+                    ctl,
+                    () ->
+                            stub().putGroup(current(name).setDisabled(true).setDryRun(true).build())
+                                    .getImpact());
+        }
         put(current(name).setDisabled(true), dryRun, "disabled");
         dryRun.note(ctl, true, Consequences.DISCONNECTS);
     }
@@ -93,14 +103,15 @@ final class GroupCommand {
             @Parameters(paramLabel = "NAME") String name,
             @Option(names = "--yes", description = "Don't ask.") boolean yes,
             @Mixin DryRun dryRun) {
-        ctl.confirm(yes || dryRun.enabled, "Removing the group " + name);
+        DeleteGroupRequest.Builder request = DeleteGroupRequest.newBuilder().setName(name);
+        if (!dryRun.enabled) {
+            Lockout.preview(
+                    ctl, () -> stub().deleteGroup(request.setDryRun(true).build()).getImpact());
+            ctl.confirm(yes, "Removing the group " + name);
+        }
         dryRun.report(
                 ctl,
-                stub().deleteGroup(
-                                DeleteGroupRequest.newBuilder()
-                                        .setName(name)
-                                        .setDryRun(dryRun.enabled)
-                                        .build()),
+                stub().deleteGroup(request.setDryRun(dryRun.enabled).build()),
                 "Group " + name + " is removed.");
         dryRun.note(ctl, true, Consequences.MAY_DROP_WILLS);
     }

@@ -99,12 +99,13 @@ final class RevocationCommands {
                                                             : "User "
                                                                     + name
                                                                     + " is revoked. Removed",
-                                                    done.getWills(),
+                                                    done.getWills() + done.getConnectedWills(),
                                                     done.getDelayedMessages(),
                                                     done.getDeletedSessions(),
                                                     done.getDeletedRetained(),
                                                     listed(done.getTokensList()))
-                                    + closed(done));
+                                    + closed(done)
+                                    + staleTopics(done));
         }
 
         private String closed(RevokeUserResponse done) {
@@ -120,6 +121,13 @@ final class RevocationCommands {
                             done.getConnections() == 0
                                     ? ""
                                     : ": " + listed(done.getClientIdsList()));
+        }
+
+        private static String staleTopics(RevokeUserResponse done) {
+            return done.getWillTopicsCount() == 0
+                    ? ""
+                    : "%nTopics that get no will, and keep their last value: %s."
+                            .formatted(listed(done.getWillTopicsList()));
         }
 
         private static String listed(List<String> names) {

@@ -174,10 +174,14 @@ final class UserCommand {
                             names = "--stored",
                             description =
                                     "Use the metadata store even if auth.passwords.file is set. Implied by --generate, --no-password, --group, --attribute and --description.")
-                    boolean stored) {
+                    boolean stored,
+            @Mixin Lockout lockout) {
         if (generate && noPassword) {
             throw new Problem(
                     Problem.Kind.WRONG_ARGUMENTS, "give either --generate or --no-password");
+        }
+        if (!noPassword) {
+            lockout.confirmPassword(ctl);
         }
         if (stored
                 || generate
@@ -226,7 +230,9 @@ final class UserCommand {
                             paramLabel = "DURATION",
                             description =
                                     "Keep the old password valid for this long, such as 12h or 7d.")
-                    @Nullable String overlap) {
+                    @Nullable String overlap,
+            @Mixin Lockout lockout) {
+        lockout.confirmPassword(ctl);
         if (generate || overlap != null) {
             RotatePasswordRequest.Builder rotation =
                     RotatePasswordRequest.newBuilder()
@@ -252,8 +258,14 @@ final class UserCommand {
     }
 
     @Command(description = "Disconnects a user's clients and rejects its logins.")
-    void disable(@Parameters(paramLabel = "NAME") String name, @Mixin DryRun dryRun) {
-        change(UpdateUserRequest.newBuilder().setName(name).setDisabled(true), dryRun, "disabled");
+    void disable(
+            @Parameters(paramLabel = "NAME") String name,
+            @Mixin DryRun dryRun,
+            @Mixin Lockout lockout) {
+        UpdateUserRequest.Builder request =
+                UpdateUserRequest.newBuilder().setName(name).setDisabled(true);
+        announce(request, dryRun, lockout);
+        change(request, dryRun, "disabled");
         dryRun.note(ctl, true, Consequences.DISCONNECTS);
     }
 
@@ -290,7 +302,8 @@ final class UserCommand {
                     @Nullable Map<String, String> attributes,
             @Option(names = "--end-overlap", description = "Invalidate the old password now.")
                     boolean endOverlap,
-            @Mixin DryRun dryRun) {
+            @Mixin DryRun dryRun,
+            @Mixin Lockout lockout) {
         UpdateUserRequest.Builder request =
                 UpdateUserRequest.newBuilder()
                         .setName(name)
@@ -298,10 +311,21 @@ final class UserCommand {
                         .putAllAttributes(Objects.requireNonNullElse(attributes, Map.of()))
                         .addAllAddGroups(Objects.requireNonNullElse(added, List.of()))
                         .addAllRemoveGroups(Objects.requireNonNullElse(removed, List.of()));
+        if (added != null || removed != null || attributes != null || endOverlap) {
+            announce(request, dryRun, lockout);
+        }
         change(
                 description == null ? request : request.setDescription(description),
                 dryRun,
                 "updated");
+    }
+
+    private void announce(UpdateUserRequest.Builder request, DryRun dryRun, Lockout lockout) {
+        if (!dryRun.enabled) {
+            lockout.announce(
+                    ctl,
+                    () -> stub().updateUser(request.clone().setDryRun(true).build()).getImpact());
+        }
     }
 
     private void change(UpdateUserRequest.Builder request, DryRun dryRun, String outcome) {
@@ -330,6 +354,14 @@ final class UserCommand {
         if (dryRun.enabled) {
             return previewRemoval(name, dryRun);
         }
+        // Disabling hits the same clients, and the oldest nodes would execute a removal's dry run.
+        UpdateUserRequest disabling =
+                UpdateUserRequest.newBuilder()
+                        .setName(name)
+                        .setDisabled(true)
+                        .setDryRun(true)
+                        .build();
+        Lockout.preview(ctl, () -> stub().updateUser(disabling).getImpact());
         ctl.ask(yes, "Removing the user " + name + " disconnects its clients");
         int exit =
                 printResult(

@@ -25,6 +25,7 @@ import java.util.concurrent.Callable;
 import org.apache.commons.csv.CSVFormat;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
@@ -66,6 +67,8 @@ final class UserImportCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "Only validate and count.")
     boolean dryRun;
 
+    @Mixin Lockout lockout = new Lockout();
+
     private final UserImportReport report = new UserImportReport();
     private final List<ImportedUser> batch = new ArrayList<>();
     private final ChangeScope change = new ChangeScope();
@@ -73,6 +76,7 @@ final class UserImportCommand implements Callable<Integer> {
     private int passwords;
     private long bytes;
     private boolean secretsFileCreated;
+    private boolean confirmed;
 
     @Override
     public Integer call() {
@@ -134,9 +138,19 @@ final class UserImportCommand implements Callable<Integer> {
         }
     }
 
+    private boolean hasPasswords() {
+        return secretsFile != null
+                || passwords > 0
+                || batch.stream().anyMatch(user -> user.getPasswordHashesCount() > 0);
+    }
+
     private void upload() {
         if (batch.isEmpty()) {
             return;
+        }
+        if (!dryRun && !confirmed && hasPasswords()) {
+            lockout.confirmPassword(parent.ctl);
+            confirmed = true;
         }
         saveSecrets(List.of()); // checks the file before any secret could be lost
         if (update && !dryRun && changeId == null) {

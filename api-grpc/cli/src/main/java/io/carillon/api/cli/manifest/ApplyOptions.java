@@ -10,4 +10,9 @@ package io.carillon.api.cli.manifest;
  * @param keepBacklog whether a change that discards queued messages is an error
  */
 public record ApplyOptions(
-        boolean prune, String owner, boolean takeOver, boolean issueTokens, boolean keepBacklog) {}
+        boolean prune,
+        String owner,
+        boolean takeOver,
+        boolean issueTokens,
+        boolean keepBacklog,
+        boolean dryRun) {}

@@ -3,6 +3,8 @@ package io.carillon.api.cli.manifest;
 import com.google.gson.JsonObject;
 import io.carillon.api.v1.OwnerServiceGrpc;
 import io.grpc.Channel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -40,8 +42,7 @@ public record Export(Channel channel, boolean withHashes, String owner) {
                                     document.append(owned(key, users));
                                 });
             } else {
-                JsonObject entries =
-                        owned(key, Sections.open(key, channel, false, false, _ -> true).export());
+                JsonObject entries = owned(key, entries(key));
                 if (!Sections.OMITTED_IF_EMPTY.contains(key)
                         || !entries.isEmpty()
                         || only.contains(key)) {
@@ -55,8 +56,21 @@ public record Export(Channel channel, boolean withHashes, String owner) {
         }
     }
 
+    private JsonObject entries(String section) {
+        try {
+            return Sections.open(section, channel, false, false, _ -> true).export();
+        } catch (StatusRuntimeException e) {
+            // An older release has no such entries.
+            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED
+                    && Sections.OMITTED_IF_EMPTY.contains(section)) {
+                return new JsonObject();
+            }
+            throw e;
+        }
+    }
+
     private JsonObject owned(String section, JsonObject entries) {
-        if (!owner.isEmpty()) {
+        if (!owner.isEmpty() && !Sections.REVOCATIONS.contains(section)) {
             entries.keySet()
                     .retainAll(
                             Set.copyOf(

@@ -3,7 +3,6 @@ package io.carillon.api.cli.manifest;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import io.carillon.api.v1.OwnerServiceGrpc;
 import io.grpc.Channel;
 import java.util.List;
@@ -55,7 +54,7 @@ public final class Manifest implements AutoCloseable {
             if (!(manifest.get(key) instanceof JsonObject wanted)) {
                 plan.fail(key, "expected a mapping by name; write {} for none");
             } else if (key.equals(UserCalls.SECTION)) {
-                users.plan(new UserCalls(channel), ownership, options.prune());
+                users.plan(new UserCalls(channel), ownership, options.prune(), !options.dryRun());
             } else {
                 add(
                         key,
@@ -67,13 +66,13 @@ public final class Manifest implements AutoCloseable {
                                 userWillExist),
                         wanted,
                         ownership,
-                        options.prune());
+                        options.prune() && !Sections.REVOCATIONS.contains(key));
             }
         }
+        AccessSection.checkDefault(manifest.get("access"), plan);
         plan.requireValid();
         // Drop obsolete warnings: the node checks entries against the state before the apply.
-        if (manifest.get("access") instanceof JsonObject access
-                && new JsonPrimitive("true").equals(access.get("denyByDefault"))) {
+        if (AccessSection.isSet(manifest.get("access"), "denyByDefault")) {
             plan.warnings()
                     .removeIf(each -> each.endsWith("carillonctl access set --default deny"));
         }

@@ -5,6 +5,10 @@ package io.carillon.api.cli.manifest;
  * what both the old and the new state allow.
  */
 enum Phase {
+    /** First, so that a revoked client gets no access while the rest is applied. */
+    REVOKE,
+    /** Early, because the node accepts new allow rules only once the default is chosen. */
+    CHOOSE_DEFAULT,
     RESTRICT,
     DELETE_USERS,
     DISABLE_USERS,

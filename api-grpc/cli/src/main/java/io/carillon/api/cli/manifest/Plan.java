@@ -1,13 +1,19 @@
 package io.carillon.api.cli.manifest;
 
 import com.google.gson.JsonElement;
+import io.carillon.api.acl.AclDefault;
 import io.carillon.api.cli.connect.Problem;
 import io.carillon.api.cli.output.Cell;
+import io.carillon.api.v1.AccessImpact;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class Plan {
     private static final int ERRORS_MAX = 20;
     private static final int WARNINGS_MAX = 1_000;
+    private static final int LOSSES_MAX = 1_000;
 
     /** Commits and reports some of the changes. */
     interface Task {
@@ -30,6 +37,10 @@ public final class Plan {
     private long deletions;
     private long labels;
     private String position = "";
+    private @Nullable String needsDefault;
+    private boolean storesPasswords;
+    private final Set<AccessImpact.Loss> losses = new LinkedHashSet<>();
+    private long mostClients;
 
     public long changes() {
         return changes;
@@ -46,6 +57,33 @@ public final class Plan {
 
     public List<String> warnings() {
         return warnings;
+    }
+
+    /** What connected clients lose by the single changes, each compared with the present state. */
+    public AccessImpact losses() {
+        long named = losses.stream().map(AccessImpact.Loss::getClientId).distinct().count();
+        return AccessImpact.newBuilder()
+                .addAllLosses(losses)
+                .setClients(Math.max(named, mostClients))
+                .build();
+    }
+
+    void addLosses(AccessImpact impact) {
+        mostClients = Math.max(mostClients, impact.getClients());
+        impact.getLossesList().stream().limit(LOSSES_MAX - losses.size()).forEach(losses::add);
+    }
+
+    public boolean storesPasswords() {
+        return storesPasswords;
+    }
+
+    void countPassword() {
+        storesPasswords = true;
+    }
+
+    /** The first entry with an allow rule that the node accepts only once a default is chosen. */
+    Optional<String> entryNeedingDefault() {
+        return Optional.ofNullable(needsDefault);
     }
 
     /** The entry or section that is being applied. */
@@ -82,6 +120,7 @@ public final class Plan {
         String entry = section + "." + name;
         count(action.equals("delete"));
         warn(entry, change.warnings());
+        addLosses(change.impact());
         change.partial().forEach((phase, write) -> addQuiet(phase, entry, write));
         add(
                 change.phase(),
@@ -95,7 +134,9 @@ public final class Plan {
                                         change.keys(),
                                         before,
                                         change.after(),
-                                        dryRun ? change.impact() : change.apply().get())));
+                                        dryRun
+                                                ? PlannedChange.describe(change.impact())
+                                                : change.apply().get())));
     }
 
     void count(boolean isDeletion) {
@@ -109,7 +150,9 @@ public final class Plan {
 
     void warn(String entry, List<String> texts) {
         for (String text : texts) {
-            if (warnings.size() <= WARNINGS_MAX) {
+            if (text.equals(AclDefault.NOT_CHOSEN)) {
+                needsDefault = Objects.requireNonNullElse(needsDefault, entry);
+            } else if (warnings.size() <= WARNINGS_MAX) {
                 warnings.add(
                         warnings.size() < WARNINGS_MAX
                                 ? entry + ": " + text

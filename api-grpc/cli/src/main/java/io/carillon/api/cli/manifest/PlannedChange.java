@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  *
  * @param keys what differs
  * @param after the new value, without secrets
- * @param impact for a dry run; may be empty
+ * @param impact as its dry run reported it
  * @param apply commits it; returns a remark for the operator, or an empty string
  * @param partial commits its restrictions in an earlier phase
  */
@@ -24,7 +24,7 @@ record PlannedChange(
         Phase phase,
         Collection<String> keys,
         JsonElement after,
-        String impact,
+        AccessImpact impact,
         List<String> warnings,
         Supplier<String> apply,
         Map<Phase, Runnable> partial) {
@@ -39,7 +39,13 @@ record PlannedChange(
 
     static PlannedChange remarking(Phase phase, Supplier<String> apply) {
         return new PlannedChange(
-                phase, List.of(), JsonNull.INSTANCE, "", List.of(), apply, Map.of());
+                phase,
+                List.of(),
+                JsonNull.INSTANCE,
+                AccessImpact.getDefaultInstance(),
+                List.of(),
+                apply,
+                Map.of());
     }
 
     /**
@@ -71,13 +77,7 @@ record PlannedChange(
 
     PlannedChange with(AccessChange planned) {
         return new PlannedChange(
-                phase,
-                keys,
-                after,
-                describe(planned.getImpact()),
-                planned.getWarningsList(),
-                apply,
-                partial);
+                phase, keys, after, planned.getImpact(), planned.getWarningsList(), apply, partial);
     }
 
     static String describe(AccessImpact found) {

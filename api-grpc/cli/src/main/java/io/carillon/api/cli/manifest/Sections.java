@@ -4,7 +4,10 @@ import com.google.gson.JsonPrimitive;
 import io.carillon.api.cli.output.Cell;
 import io.carillon.api.v1.AclServiceGrpc;
 import io.carillon.api.v1.BanServiceGrpc;
+import io.carillon.api.v1.CertificateServiceGrpc;
 import io.carillon.api.v1.GroupServiceGrpc;
+import io.carillon.api.v1.LimitServiceGrpc;
+import io.carillon.api.v1.RevocationServiceGrpc;
 import io.carillon.api.v1.TokenServiceGrpc;
 import io.grpc.Channel;
 import java.util.List;
@@ -14,9 +17,16 @@ final class Sections {
     static final String VERSION = "apiVersion";
     static final String STREAMS = "streams";
     static final String CERTIFICATES = "certificates";
+    static final String REVOKED_USERS = "revokedUsers";
+    static final String REVOKED_CERTIFICATES = "revokedCertificates";
+    static final String LIMITS = "limits";
+
+    /** These entries have no owner, so that every export has all of them. */
+    static final List<String> REVOCATIONS = List.of(REVOKED_USERS, REVOKED_CERTIFICATES);
 
     /** The sections that are exported only if not empty, since older releases reject them. */
-    static final List<String> OMITTED_IF_EMPTY = List.of(CERTIFICATES, STREAMS);
+    static final List<String> OMITTED_IF_EMPTY =
+            List.of(CERTIFICATES, REVOKED_USERS, REVOKED_CERTIFICATES, LIMITS, STREAMS);
 
     static final JsonPrimitive V1 = new JsonPrimitive("carillon/v1");
     static final List<String> ALL =
@@ -26,7 +36,10 @@ final class Sections {
                     CERTIFICATES,
                     "acl",
                     "access",
+                    REVOKED_USERS,
+                    REVOKED_CERTIFICATES,
                     "bans",
+                    LIMITS,
                     "tokens",
                     "sinks",
                     "bridges",
@@ -47,6 +60,11 @@ final class Sections {
             case CERTIFICATES -> new CertificateSection(channel, userWillExist);
             case "acl" -> new AclSection(AclServiceGrpc.newBlockingStub(channel));
             case "access" -> new AccessSection(AclServiceGrpc.newBlockingStub(channel));
+            case REVOKED_USERS ->
+                    new RevocationSection(RevocationServiceGrpc.newBlockingStub(channel));
+            case REVOKED_CERTIFICATES ->
+                    new RevokedCertificateSection(CertificateServiceGrpc.newBlockingStub(channel));
+            case LIMITS -> new LimitSection(LimitServiceGrpc.newBlockingStub(channel));
             case "bans" -> new BanSection(BanServiceGrpc.newBlockingStub(channel));
             case "tokens" ->
                     new TokenSection(TokenServiceGrpc.newBlockingStub(channel), issueTokens);

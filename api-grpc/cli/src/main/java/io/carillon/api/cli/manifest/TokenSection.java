@@ -90,6 +90,9 @@ record TokenSection(TokenServiceGrpc.TokenServiceBlockingStub stub, boolean mayI
                         phase(name, true),
                         () ->
                                 stub.revokeToken(
-                                        RevokeTokenRequest.newBuilder().setName(name).build())));
+                                        RevokeTokenRequest.newBuilder()
+                                                .setName(name)
+                                                .setReversible(true)
+                                                .build())));
     }
 }

@@ -38,6 +38,7 @@ final class UserSection implements AutoCloseable {
     private final Map<Phase, UserSpool> planned = new EnumMap<>(Phase.class);
     private long nameBytes;
     private int impacts;
+    private boolean findsLosses;
 
     UserSection(Plan plan) {
         this.plan = plan;
@@ -63,7 +64,9 @@ final class UserSection implements AutoCloseable {
         return names.add(name);
     }
 
-    void plan(UserCalls calls, OwnerLabels ownership, boolean prune) {
+    /** With {@code findsLosses}, the plan learns which connected clients lose access. */
+    void plan(UserCalls calls, OwnerLabels ownership, boolean prune, boolean findsLosses) {
+        this.findsLosses = findsLosses;
         wanted.drain(
                 batch -> {
                     plan.validate(UserCalls.SECTION, () -> compare(calls, batch, false));
@@ -125,6 +128,11 @@ final class UserSection implements AutoCloseable {
             return;
         }
         ApplyUsersResponse response = calls.apply(batch, prune, true, false);
+        if (findsLosses
+                && response.getResultsList().stream().anyMatch(Result::hasBefore)
+                && impacts++ < IMPACTS_MAX) {
+            plan.addLosses(calls.apply(batch, prune, true, true).getImpact());
+        }
         plan.warn(UserCalls.SECTION, response.getWarningsList());
         for (int i = 0; i < batch.size(); i++) {
             Result result = response.getResults(i);
@@ -133,6 +141,9 @@ final class UserSection implements AutoCloseable {
                 plan.fail(entry(result.getName()), result.getError());
             } else if (result.getChanged()) {
                 plan.count(prune);
+                if (result.getPasswordChanged()) {
+                    plan.countPassword();
+                }
                 spool(prune ? Phase.DELETE_USERS : phase(batch.get(i), result)).add(batch.get(i));
             }
         }
