@@ -19,6 +19,11 @@ public final class Overdraft {
     /** The rank of a shard that has no session to give up. */
     public static final long NONE = Long.MAX_VALUE;
 
+    /** Beyond this, a shard keeps its turn for sessions of nearly the same age, to catch up. */
+    private static final long BEHIND_BYTES = 32 << 10;
+
+    private static final long SAME_AGE_MILLIS = 60_000;
+
     private final long bytesMax;
     private final ThrottledLog log = new ThrottledLog();
 
@@ -57,7 +62,10 @@ public final class Overdraft {
      */
     public synchronized boolean offer(Runnable shard, long rank) {
         offers.put(shard, rank);
-        if (bytes > 0 && rank != NONE && offers.values().stream().allMatch(each -> rank <= each)) {
+        long lenient = bytes > BEHIND_BYTES ? rank - SAME_AGE_MILLIS : rank;
+        if (bytes > 0
+                && rank != NONE
+                && offers.values().stream().allMatch(each -> lenient <= each)) {
             return true;
         }
         wakeFirst();

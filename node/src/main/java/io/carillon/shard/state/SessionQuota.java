@@ -20,7 +20,7 @@ public final class SessionQuota {
     private static final int OFFLINE_PART = 10;
 
     private static final int OVERDRAFT_PART = 16;
-    private static final long OVERDRAFT_BYTES_MIN = 64 << 10;
+    private static final long OVERDRAFT_BYTES_MIN = 1 << 20;
 
     private final SessionLimits limits;
     private final Overdraft overdraft;

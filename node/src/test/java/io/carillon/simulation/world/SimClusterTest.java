@@ -180,7 +180,7 @@ class SimClusterTest {
         await(() -> consumer.packets.size() == 16);
 
         nodes.getFirst().disk().foreignBytes(0);
-        world.pass(1_100);
+        world.pass(2_200); // until the leaders have the next report of free space
         assertFalse(client.retain("3").isError());
     }
 
