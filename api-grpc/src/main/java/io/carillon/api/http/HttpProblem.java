@@ -101,7 +101,7 @@ final class HttpProblem extends Exception {
         return this;
     }
 
-    private static HttpResponseStatus statusOf(Status.Code code) {
+    static HttpResponseStatus statusOf(Status.Code code) {
         return switch (code) {
             case INVALID_ARGUMENT, OUT_OF_RANGE -> HttpResponseStatus.BAD_REQUEST;
             case UNAUTHENTICATED -> HttpResponseStatus.UNAUTHORIZED;

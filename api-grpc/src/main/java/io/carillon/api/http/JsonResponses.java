@@ -16,9 +16,16 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 
 /** Writes a call's responses as JSON or as server-sent events. */
 final class JsonResponses {
+    private static final Set<Status.Code> TEMPORARY =
+            Set.of(
+                    Status.Code.UNAVAILABLE,
+                    Status.Code.RESOURCE_EXHAUSTED,
+                    Status.Code.DEADLINE_EXCEEDED);
+
     private static final JsonFormat.Printer PRINTER =
             JsonFormat.printer()
                     .alwaysPrintFieldsWithNoPresence()
@@ -119,10 +126,24 @@ final class JsonResponses {
     }
 
     private static FullHttpResponse json(Message answer) throws IOException {
-        boolean partial = answer instanceof PublishBatchResponse batch && batch.getFailed() > 0;
         return Responses.of(
-                partial ? HttpResponseStatus.MULTI_STATUS : HttpResponseStatus.OK,
+                answer instanceof PublishBatchResponse batch
+                        ? statusOf(batch)
+                        : HttpResponseStatus.OK,
                 Responses.JSON,
                 (PRINTER.print(answer) + "\n").getBytes(UTF_8));
+    }
+
+    /** HTTP clients take 207 for success, so a message that needs a retry decides the status. */
+    private static HttpResponseStatus statusOf(PublishBatchResponse batch) {
+        return batch.getResultsList().stream()
+                .map(result -> Status.Code.valueOf(result.getCode()))
+                .filter(TEMPORARY::contains)
+                .findFirst()
+                .map(HttpProblem::statusOf)
+                .orElse(
+                        batch.getFailed() > 0
+                                ? HttpResponseStatus.MULTI_STATUS
+                                : HttpResponseStatus.OK);
     }
 }

@@ -240,7 +240,7 @@ public final class OpenApi {
             all.put(
                     "207",
                     response(
-                            "At least one message failed; see the results.",
+                            "At least one message failed permanently; see the results. After a temporary failure, this body comes with status 429, 503 or 504.",
                             object(Responses.JSON, media(schemas.of(result)))));
         }
         all.put(

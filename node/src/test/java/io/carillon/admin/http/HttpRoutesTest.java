@@ -67,6 +67,32 @@ final class HttpRoutesTest {
     }
 
     @Test
+    void aBatchWithATemporarilyRejectedMessageIsNoSuccess() throws IOException {
+        ok("PUT work-queues/jobs", "{\"config\": {\"filter\": \"jobs\", \"maxMessages\": 1}}");
+        String job = "{\"topic\": \"jobs\"}";
+        await().untilAsserted(
+                        () -> {
+                            Answer answer =
+                                    node.send(
+                                            "POST publish",
+                                            "{\"messages\": ["
+                                                    + job
+                                                    + ","
+                                                    + job
+                                                    + ", {\"topic\": \"b\"}]}");
+                            assertEquals(503, answer.status(), answer.body());
+                            assertEquals(
+                                    "OK",
+                                    answer.json()
+                                            .getAsJsonArray("results")
+                                            .get(2)
+                                            .getAsJsonObject()
+                                            .get("code")
+                                            .getAsString());
+                        });
+    }
+
+    @Test
     void aBatchHasAResultPerMessageAndKeepsItsOrder() throws IOException {
         node.subscriber("a/#").disconnect();
         List<String> topics = IntStream.range(0, 998).mapToObj(i -> "a/" + i).toList();
