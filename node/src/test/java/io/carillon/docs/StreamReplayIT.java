@@ -61,6 +61,7 @@ final class StreamReplayIT {
             assertEquals(
                     List.of(ReasonCode.NOT_AUTHORIZED),
                     reader.connection().expect(Suback.class).reasons());
+            ctl().expect("changed", "access", "set", "--default", "allow");
             run("Permissions");
             reader.subscribe(FILTER, QoS.AT_LEAST_ONCE);
             reader.disconnect();
