@@ -107,7 +107,9 @@ function defaults(view, settings) {
   const undecided = settings.defaultAllowListeners.length > 0 && !settings.denyByDefault && !settings.allowByDefault;
   const choose = row(
     'Choose the default before you add an allow rule.',
-    view.button('Keep allowing', UPDATE, async () => committed('Setting saved.', await call(UPDATE, { allowByDefault: true }))),
+    view.button('Keep allowing', UPDATE, async () =>
+      committed('Setting saved.', await call(UPDATE, { allowByDefault: true })),
+    ),
   );
   return html`<div class="columns">
     <div><h3>Anonymous clients</h3>${setting('denyAnonymous', anonymous, 'Require authentication', 'Revert to auth.allowAnonymous')}</div>
