@@ -28,6 +28,7 @@ import io.carillon.simulation.random.history.RunContext;
 import io.carillon.simulation.random.plan.Fault;
 import io.carillon.simulation.random.plan.Feature;
 import io.carillon.simulation.random.plan.Plan;
+import io.carillon.simulation.random.plan.Settings;
 import io.carillon.simulation.random.sink.SimSinks;
 import io.carillon.simulation.random.workload.Aging;
 import io.carillon.simulation.random.workload.Bridged;
@@ -358,7 +359,8 @@ final class Run {
             age();
         }
         for (Client client : clients.all()) {
-            if (client.options.expirySeconds == Options.PERSISTENT && !plan.has(Feature.AGING)) {
+            if (client.options.expirySeconds == Options.PERSISTENT
+                    && !run.settings.has(Settings.SESSION_EXPIRY_MAX)) {
                 run.await(() -> new SimOperator(run.anyReadyNode()).deleteSession(client.id));
             }
         }
@@ -391,7 +393,12 @@ final class Run {
         run.world.pass(CLOCK_GRACE_MILLIS);
         aging.checkAfterHours();
         long before = run.world.clock().millis();
-        skipDuringFaults(Duration.ofDays(plan.between("days", 8, 60)));
+        // Where sessions may last indefinitely, deduplication rows have their longest life.
+        long longerMillis =
+                run.settings.has(Settings.SESSION_EXPIRY_MAX)
+                        ? 0
+                        : DeduplicationTable.SESSION_KEPT_MILLIS_MAX;
+        skipDuringFaults(Duration.ofDays(plan.between("days", 8, 60)).plusMillis(longerMillis));
         run.world.pass(CLOCK_GRACE_MILLIS);
         eventually(
                 1_000L * DeduplicationTable.STEADY_TICKS,

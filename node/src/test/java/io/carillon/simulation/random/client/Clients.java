@@ -86,16 +86,14 @@ public final class Clients {
     /** The messages in flight on connections that may have a rejection without a reason code. */
     public long awaitingRetransmission() {
         return all.stream()
-                .filter(
+                .filter(each -> run.settings.rejectsByClosing(each.options.version))
+                // The client may just be reconnecting.
+                .flatMap(
                         each ->
-                                each.isConnected()
-                                        && run.settings.rejectsByClosing(each.options.version))
-                .map(
-                        each ->
-                                each.connection()
-                                        .pendingAt(run.now())
-                                        .filter(it -> it.message != null)
-                                        .toList())
+                                each.connections.reversed().stream()
+                                        .filter(Connection::wasAccepted)
+                                        .limit(1))
+                .map(each -> each.pendingAt(run.now()).filter(it -> it.message != null).toList())
                 .filter(pending -> pending.stream().anyMatch(this::mayBeRejected))
                 .mapToLong(List::size)
                 .sum();

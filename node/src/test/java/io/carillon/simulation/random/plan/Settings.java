@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** The configuration keys of a run's nodes. Workloads add their own. */
 public final class Settings {
     private static final String DISCONNECT_ON_REJECTION = "listeners.tcp.disconnectOnRejection";
+    public static final String SESSION_EXPIRY_MAX = "mqtt.sessionExpiryMax";
 
     private final Plan plan;
     private final Map<String, String> values = new TreeMap<>();
@@ -29,6 +30,9 @@ public final class Settings {
         // CompetingStreams keeps a stream full.
         if (plan.has(Feature.STREAM_BUDGET) || plan.chance("reason codes", 50)) {
             set(DISCONNECT_ON_REJECTION, false);
+        }
+        if (plan.has(Feature.AGING) && plan.chance("session expiry limit", 50)) {
+            set(SESSION_EXPIRY_MAX, "6d");
         }
         if (plan.has(Feature.RELAXED_FSYNC)) {
             draw("storage.fsync", "os", "10ms", "1s");

@@ -129,7 +129,7 @@ public final class Aging {
         }
     }
 
-    /** Checks that deduplication rows, which are kept for a week, are gone. */
+    /** Checks that deduplication rows are gone after their retention time. */
     public void checkAfterWeeks(Findings findings, long skippedAtMillis) {
         for (SimNode node : run.nodes) {
             MemoryStore store = node.disk().store();
@@ -143,7 +143,7 @@ public final class Aging {
                             .count();
             if (stale > 0) {
                 findings.report(
-                        Check.BASELINE, node, "keeps", stale, "deduplication rows for weeks");
+                        Check.BASELINE, node, "keeps", stale, "deduplication rows too long");
             }
         }
     }
