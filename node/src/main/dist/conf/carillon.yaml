@@ -550,7 +550,7 @@ mqtt:
   retained:
     # Support retained messages; if false, CONNACK reports that and retained publishes are rejected
     #enabled: true
-    # Maximum retained messages; at the limit new topics are not retained, but existing ones can be updated. With auto, free disk space is the limit
+    # Maximum retained messages; at the limit new topics are rejected, but existing ones can be updated. With auto, free disk space is the limit
     #maxMessages: auto
     # Maximum total size of retained messages. With auto, free disk space is the limit
     #maxBytes: auto

@@ -14,7 +14,6 @@ import io.carillon.session.DurableSession;
 import io.carillon.session.MessageKind;
 import io.carillon.session.Outbox;
 import io.carillon.session.PublishOutcome;
-import io.carillon.session.PublishOutcome.Dropped;
 import io.carillon.session.SessionBytes;
 import io.carillon.shard.api.ImportOutcome;
 import io.carillon.shard.api.Publication;
@@ -86,7 +85,7 @@ final class LeaderImports {
     }
 
     private ImportOutcome outcome(PublishOutcome reason) {
-        if (reason instanceof Dropped) {
+        if (reason.equals(RetainedStore.FULL)) {
             return new ImportOutcome.Refused(
                     "there are too many: raise mqtt.retained.maxMessages or mqtt.retained.maxBytes");
         }

@@ -11,7 +11,6 @@ import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.PublishSequence;
 import io.carillon.session.DropRecord;
 import io.carillon.session.PublishOutcome;
-import io.carillon.session.PublishOutcome.Dropped;
 import io.carillon.session.PublishOutcome.Reason;
 import io.carillon.session.PublishOutcome.Rejected;
 import io.carillon.shard.api.Publication;
@@ -328,10 +327,7 @@ final class PublishIntake {
     private PublishOutcome rejectedBefore(Arrival arrival) {
         PublishSequence sequence = Objects.requireNonNull(arrival.publication.sequence());
         String via = arrival.destination.via();
-        if (!arrival.publication.keepsItsNumber()
-                && rejections.contains(sequence, Rejections.dropped(via))) {
-            return RetainedStore.FULL;
-        }
+
         return via != null && rejections.contains(sequence, Rejections.memberFull(via))
                 ? Reason.SINK_FULL.because(
                         DropRecord.shortened(via) + ": the queue of a member was full")
@@ -492,15 +488,12 @@ final class PublishIntake {
         /** A full queue records its own rejection, together with the other receivers' entries. */
         private boolean isUnstored(PublishOutcome outcome) {
             return outcome instanceof Rejected(Reason reason, _)
-                    ? purpose instanceof Purpose.Member
-                            || (reason != Reason.SINK_FULL && reason != Reason.WORK_QUEUE_FULL)
-                    : outcome instanceof Dropped && purpose instanceof Purpose.Retaining;
+                    && (purpose instanceof Purpose.Member
+                            || (reason != Reason.SINK_FULL && reason != Reason.WORK_QUEUE_FULL));
         }
 
         private void record(PublishOutcome outcome) {
-            if (outcome.needsRetry()) {
-                verdicts.fence(publication, overflowed ? Destination.BACKLOG : destination);
-            }
+            verdicts.fence(publication, overflowed ? Destination.BACKLOG : destination);
             PublishSequence sequence = publication.sequence();
             if (sequence == null) {
                 respond(outcome);
@@ -516,9 +509,7 @@ final class PublishIntake {
                     && reason == Reason.SINK_FULL) {
                 rejections.set(sequence, Rejections.memberFull(group), true);
             }
-            if (outcome instanceof Dropped && !publication.keepsItsNumber()) {
-                rejections.set(sequence, Rejections.dropped(destination.via()), true);
-            }
+
             shard.journal().whenDurable(() -> respond(outcome), this::respondUnrecorded);
         }
 

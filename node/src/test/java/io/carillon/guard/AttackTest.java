@@ -23,6 +23,7 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.testing.AdminCalls;
+import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.Carillonctl;
 import io.carillon.testing.RawConnection;
 import io.grpc.Status;
@@ -240,7 +241,11 @@ final class AttackTest {
 
     @Test
     void aFloodOfRetainedMessages() throws Exception {
-        try (GuardedNode node = new GuardedNode(folder, "mqtt.retained.maxMessages=10");
+        try (GuardedNode node =
+                        new GuardedNode(
+                                folder,
+                                "mqtt.retained.maxMessages=10",
+                                BrokerProcess.REPORT_REJECTIONS);
                 RawConnection flood = node.connect("flood");
                 RawConnection client = node.connect("harmless")) {
             assertEquals(ReasonCode.SUCCESS, GuardedNode.publish(client, "kept", true));
@@ -259,7 +264,10 @@ final class AttackTest {
         }
     }
 
-    /** The wills are published, and their retained messages count toward the usual limit. */
+    /**
+     * The wills are published, and their retained messages are stored beyond the limit, since no
+     * client could resend them.
+     */
     @Test
     void aFloodOfWills() throws Exception {
         try (GuardedNode node = new GuardedNode(folder, "mqtt.retained.maxMessages=10");
@@ -281,7 +289,7 @@ final class AttackTest {
                 }
             }
             await().until(() -> node.metric("carillon_wills_total") == ATTACKERS);
-            assertTrue(node.metric("carillon_retained_messages") <= 10);
+            await().until(() -> node.metric("carillon_retained_messages") == ATTACKERS);
             assertServed(client);
         }
     }

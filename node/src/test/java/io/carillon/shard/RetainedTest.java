@@ -128,16 +128,16 @@ class RetainedTest {
     }
 
     @Test
-    void aFullStoreRefusesFurtherTopicsAndGrowthButTakesWhatReplaces() {
+    void aFullStoreRejectsFurtherTopicsButTakesEveryReplacement() {
         ShardSettings settings =
                 TestSettings.of(TestNode.SETTINGS.queue(), true, 10_000, 3, 20, 1_000);
         node = TestNode.start(1, settings);
         assertEquals(ReasonCode.SUCCESS, retain("a", "12345"));
         assertEquals(ReasonCode.SUCCESS, retain("b", "12345"));
-        assertEquals(ReasonCode.QUOTA_EXCEEDED, retain("c", "1234567890"));
+        assertEquals(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, retain("c", "1234567890"));
         assertEquals(ReasonCode.SUCCESS, retain("c", "1"));
-        assertEquals(ReasonCode.QUOTA_EXCEEDED, retain("d", "1"));
-        assertEquals(ReasonCode.QUOTA_EXCEEDED, retain("a", "123456789012345"));
+        assertEquals(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, retain("d", "1"));
+        assertEquals(ReasonCode.SUCCESS, retain("a", "123456789012345"));
         assertEquals(ReasonCode.SUCCESS, retain("a", "54321"));
         assertEquals(ReasonCode.SUCCESS, retain("b", ""));
         assertEquals(ReasonCode.SUCCESS, retain("d", "1"));
@@ -154,7 +154,7 @@ class RetainedTest {
         assertEquals(ReasonCode.SUCCESS, retain("a", "1"));
         assertEquals(ReasonCode.SUCCESS, retain("b", "1"));
         assertEquals(ReasonCode.SUCCESS, retain("c", "1"));
-        assertEquals(ReasonCode.QUOTA_EXCEEDED, retain("d", "1"));
+        assertEquals(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, retain("d", "1"));
         node.metrics.shardsLed.addAndGet(2); // the shards return
         assertEquals(ReasonCode.SUCCESS, retain("d", "1"));
     }

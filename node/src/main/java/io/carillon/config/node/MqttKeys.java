@@ -380,7 +380,7 @@ public final class MqttKeys {
                             "mqtt.retained.maxMessages",
                             Types.integer(0, 1_000_000_000),
                             "1000000000",
-                            "Maximum retained messages; at the limit new topics are not retained, but existing ones can be updated. With auto, free disk space is the limit"));
+                            "Maximum retained messages; at the limit new topics are rejected, but existing ones can be updated. With auto, free disk space is the limit"));
 
     public static final Key<Long> RETAINED_MAX_BYTES =
             KEYS.adaptive(

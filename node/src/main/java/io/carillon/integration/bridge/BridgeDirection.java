@@ -350,9 +350,7 @@ final class BridgeDirection implements RetryWindow.Output {
             settle(id, qos, reason);
             return;
         }
-        if (reason == ReasonCode.QUOTA_EXCEEDED
-                && Dropped.NOT_RETAINED.equals(text)
-                && window.forget(id)) {
+        if (!ends().isIncoming() && Dropped.NOT_RETAINED.equals(text) && window.forget(id)) {
             // Only the retained store was full. Subscribers have the message, so a full dead-letter
             // queue must not stop the bridge.
             Publish packet = new Publish(IN_QUEUE, qos, false, false, id);

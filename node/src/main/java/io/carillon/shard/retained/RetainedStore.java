@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Sets, clears, expires and reads the retained messages of a shard. */
 public final class RetainedStore {
-    public static final PublishOutcome FULL = new Dropped(Dropped.NOT_RETAINED);
+    public static final PublishOutcome FULL =
+            PublishOutcome.Reason.DISK_FULL.because(Dropped.NOT_RETAINED);
 
     private static final PublishOutcome NO_HEADROOM =
             PublishOutcome.Reason.DISK_FULL.because(
@@ -42,7 +43,7 @@ public final class RetainedStore {
 
     private static final int PAGE_ROWS = 256;
     private static final long PAGE_BYTES = 256 * 1024;
-    private static final int SMALL_VALUE_BYTES = 1_024;
+
     private static final int EXPIRED_PER_TICK = 1_000;
 
     private final ShardContext shard;
@@ -94,19 +95,16 @@ public final class RetainedStore {
             count(shard.ownRetained().totals());
         }
         PublishOutcome outcome = STORED;
-        PublishOutcome diskFull = shard.diskSpace().rejection(shard.number());
+        PublishOutcome rejection = shard.diskSpace().rejection(shard.number());
+        if (rejection == null && message.payload().length > 0) {
+            rejection = lackOfRoom(publication);
+        }
         if (message.payload().length == 0) {
             // [MQTT-3.3.1-6] [MQTT-3.3.1-7] [MQTT3-3.3.1-11]
             clear(message.topic(), numberOf(publication));
-        } else if (diskFull != null) {
+        } else if (rejection != null) {
             shard.metrics().refused.increment();
-            outcome = diskFull;
-        } else if (isFull(message)) {
-            shard.metrics().refused.increment();
-            outcome = FULL;
-        } else if (lacksHeadroom(publication)) {
-            shard.metrics().refused.increment();
-            outcome = NO_HEADROOM;
+            outcome = rejection;
         } else {
             SeenSequences heard = numberOf(publication);
             if (prefixFilter != null) {
@@ -145,7 +143,7 @@ public final class RetainedStore {
 
     /** Lets readers see a numbered message that waits for space; false if it will not be stored. */
     public boolean showWhileWaiting(Publication publication) {
-        if (isFull(publication.message())) {
+        if (exceedsLimits(publication.message()) && lackOfRoom(publication) != null) {
             return false;
         }
         waiting.add(
@@ -159,39 +157,32 @@ public final class RetainedStore {
     }
 
     /**
-     * Returns true if the message would exceed the limit on topics or on bytes. Each node gets the
-     * share of the cluster-wide limits that corresponds to the shards it leads.
+     * Returns why there is no room for a message's topic, or null if there is. A replacement always
+     * fits, and so do the broker's own messages, such as wills, which no client could resend.
      */
-    private boolean isFull(Message message) {
-        long messages = shard.metrics().retainedMessages.get();
-        long bytes = shard.metrics().retainedBytes.get() + message.bytes();
-        ShardSettings settings = shard.settings();
-        long bytesMax = share(settings.retainedBytesMax());
-        if (messages < share(settings.retainedMessagesMax()) && bytes <= bytesMax) {
-            return false;
-        }
-        RetainedRow replaced = shard.ownRetained().get(message.topic());
-        if (replaced == null) {
-            return true;
-        }
-        // A replacement that is no larger always fits.
-        int more = message.bytes() - replaced.message().bytes();
-        return more > 0 && bytes - replaced.message().bytes() > bytesMax;
+    private @Nullable PublishOutcome lackOfRoom(Publication publication) {
+        Message message = publication.message();
+        PublishOutcome outcome =
+                exceedsLimits(message)
+                        ? FULL
+                        : shard.diskSpace().budget().hasHeadroom(shard.number())
+                                ? null
+                                : NO_HEADROOM;
+        return outcome == null
+                        || publication.mayUseReserve()
+                        || shard.ownRetained().get(message.topic()) != null
+                ? null
+                : outcome;
     }
 
     /**
-     * Whether the message would grow the store into the disk's margin. That is left for replacing
-     * values, and for the broker's own messages such as wills.
+     * Each node gets the share of the cluster-wide limits that corresponds to the shards it leads.
      */
-    private boolean lacksHeadroom(Publication publication) {
-        if (publication.mayUseReserve() || shard.diskSpace().budget().hasHeadroom(shard.number())) {
-            return false;
-        }
-        RetainedRow replaced = shard.ownRetained().get(publication.message().topic());
-        // A value may vary in size, but a much larger one counts as new.
-        return replaced == null
-                || publication.message().bytes()
-                        > 2L * replaced.message().bytes() + SMALL_VALUE_BYTES;
+    private boolean exceedsLimits(Message message) {
+        ShardSettings settings = shard.settings();
+        return shard.metrics().retainedMessages.get() >= share(settings.retainedMessagesMax())
+                || shard.metrics().retainedBytes.get() + message.bytes()
+                        > share(settings.retainedBytesMax());
     }
 
     private long share(long limit) {

@@ -301,7 +301,9 @@ final class BadLinkTest {
             sent.addAll(sites.publish("up/" + i + "/retained", qos, 1, 10));
             sites.world.pass(1_000);
         }
-        assertEquals(sent, received(sites.backend));
+        List<Published> received = received(sites.backend);
+        // After a rejection, the bridge resends the next message to keep the order.
+        assertEquals(sent, qos == 1 ? received.stream().distinct().toList() : received);
         assertEquals(7, sites.deadLetters());
         assertEquals(1, sites.link.connections());
     }

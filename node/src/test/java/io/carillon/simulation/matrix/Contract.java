@@ -212,8 +212,15 @@ final class Contract {
             assertTrue(
                     entry.admitted != PublishEntry.BRIDGE || (cell.isFull() && !rejects),
                     "a bridge would drop what it must retransmit: " + message);
+            if (cell.retains()
+                    && condition.interrupts()
+                    && message.code.equals(inProtocol("0x83", "CONGESTION", "UNAVAILABLE"))) {
+                return; // the next leader repeats the rejection without its cause
+            }
             assertEquals(releasedCode(rejects), message.code);
-            if (rejects && entry != Entry.MQTT_SN) {
+            if (rejects && entry != Entry.MQTT_SN && cell.retains()) {
+                assertTrue(message.explanation.contains("retained store"), message::toString);
+            } else if (rejects && entry != Entry.MQTT_SN) {
                 assertTrue(
                         message.explanation.contains(
                                 cell.receiver().isProtected() && !cell.receiver().isShared()

@@ -19,7 +19,7 @@ enum Receiver {
     SLOW_SINK(QueueKind.SINK, Overflow.REJECT),
     DROPPING_SINK(QueueKind.SINK, Overflow.SILENT_DROP),
     BRIDGE(QueueKind.BRIDGE, Overflow.REPORTED_DROP),
-    RETAINED_STORE(null, Overflow.REPORTED_DROP),
+    RETAINED_STORE(null, Overflow.REJECT),
     STREAM(null, Overflow.NONE);
 
     /** What a full receiver does with a new message. Every drop is counted. */

@@ -14,8 +14,23 @@ final class RetainedDestination implements Destination {
     @Override
     public void subscribe() {}
 
+    /** Frees the limits without a deletion, which the bystanders would receive. */
     @Override
-    public void drain() {}
+    public void drain() {
+        if (fixture.cell.isFull()) {
+            fixture.everyStep(
+                    () ->
+                            fixture.running()
+                                    .map(node -> node.shards().metrics())
+                                    .forEach(
+                                            metrics -> {
+                                                metrics.retainedMessages.set(0);
+                                                metrics.retainedBytes.set(
+                                                        Integer.MIN_VALUE); // a share can be below
+                                                // one message
+                                            }));
+        }
+    }
 
     @Override
     public void publishingEnded() {
