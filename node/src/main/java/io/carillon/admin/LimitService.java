@@ -15,6 +15,7 @@ import io.carillon.api.v1.SetLimitRequest;
 import io.carillon.api.v1.SetLimitResponse;
 import io.carillon.auth.limit.Limit;
 import io.carillon.auth.limit.StoredLimits;
+import io.carillon.config.listener.TopicPrefix;
 import io.carillon.metadata.Capability;
 import io.carillon.metadata.MetadataException;
 import io.carillon.metadata.MetadataRow;
@@ -32,8 +33,10 @@ public final class LimitService extends LimitServiceImplBase {
     private static final int PAGE_MAX = 1_000;
 
     private final MetadataStore store;
+    private final List<TopicPrefix> prefixes;
 
-    public LimitService(MetadataStore store) {
+    public LimitService(MetadataStore store, List<TopicPrefix> prefixes) {
+        this.prefixes = prefixes;
         this.store = store;
     }
 
@@ -101,10 +104,25 @@ public final class LimitService extends LimitServiceImplBase {
                         request.hasMaxConnections()
                                 ? checked(request.getMaxConnections())
                                 : old.connectionsMax());
+        if (row == null && !next.isNone() && next.kind() == Limit.Kind.TENANT) {
+            requirePossibleTenant(next.name());
+        }
         return SetLimitResponse.newBuilder()
                 .addAllMissingNodes(write(next, row))
                 .setLimit(LimitViews.of(next))
                 .build();
+    }
+
+    /** Without any prefix, a limit may precede its listener. */
+    private void requirePossibleTenant(String name) throws Refused {
+        if (!prefixes.isEmpty() && prefixes.stream().noneMatch(prefix -> prefix.mayGive(name))) {
+            throw new Refused(
+                    Code.INVALID_ARGUMENT,
+                    "no listener of this node has the tenant %s, so the limit would not apply; a tenant's name is its whole prefix without the last /, and the prefixes are %s"
+                            .formatted(
+                                    name,
+                                    prefixes.stream().map(TopicPrefix::text).distinct().toList()));
+        }
     }
 
     private RemoveLimitResponse remove(RemoveLimitRequest request) throws Refused {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A listener's topic prefix, such as {@code tenants/${attr.tenant}/}. */
@@ -74,6 +75,14 @@ public record TopicPrefix(String text, List<Level> levels) {
             levels.add(new Level(level.group(1), field, field == null ? "" : level.group(3)));
         }
         return new TopicPrefix(text, List.copyOf(levels));
+    }
+
+    /** Whether a login can get this tenant, which is named without the last slash. */
+    public boolean mayGive(String tenant) {
+        String[] names = tenant.split("/", -1);
+        return names.length == levels.size()
+                && IntStream.range(0, names.length)
+                        .allMatch(i -> levels.get(i).mayEqual(new Level(names[i], null, "")));
     }
 
     public List<String> attributes() {

@@ -324,7 +324,12 @@ public record AdminApi(
                         streams,
                         core.time()));
         services.add(new BanService(core.bans(), nodes));
-        services.add(new LimitService(changes.store()));
+        services.add(
+                new LimitService(
+                        changes.store(),
+                        core.config().listeners().values().stream()
+                                .flatMap(listener -> listener.access().topicPrefix().stream())
+                                .toList()));
         services.add(
                 new BackupService(
                         nodes,

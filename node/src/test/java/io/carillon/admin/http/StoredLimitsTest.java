@@ -34,6 +34,15 @@ final class StoredLimitsTest extends AccessFixture {
     }
 
     @Test
+    void aLimitForATenantThatNoListenerHasIsRejected() throws Exception {
+        start("listeners.tcp.topicPrefix=tenants/t-${attr.tenant}/");
+        for (String name : List.of("acme", "tenants/acme", "tenants/t-", "tenants/t-acme/x")) {
+            fails(2, "would not apply.*tenants/t-", "limit set --rate 1 --tenant " + name);
+        }
+        command("tenant tenants/t-acme", "limit set --rate 1 --tenant tenants/t-acme");
+    }
+
+    @Test
     void aThrottledDeviceStaysConnectedAndLosesNothing() throws Exception {
         start();
         try (UserClient noisy = client("noisy", null, null);

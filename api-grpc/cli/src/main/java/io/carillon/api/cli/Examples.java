@@ -134,7 +134,7 @@ final class Examples {
             ban remove --network 203.0.113.0/24
             limit list
             limit set --client pump-7 --rate 5
-            limit set --tenant acme --rate 1000 --max-payload 64KiB --max-connections 500
+            limit set --tenant tenants/acme --rate 1000 --max-connections 500
             limit remove --client pump-7
             cert list
             cert reload
