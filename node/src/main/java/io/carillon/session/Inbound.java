@@ -403,6 +403,9 @@ public final class Inbound {
         unanswered.removeIf(exchange -> exchange.sequence.number() == 0);
         unanswered.forEach(exchange -> exchange.state = State.ORPHANED);
         unnumbered = null;
+        if (refused != null) {
+            refused.attached();
+        }
         for (Exchange each : exchanges.values()) {
             if (each.origin == Origin.THIS_CONNECTION) {
                 each.origin = Origin.EARLIER_CONNECTION;
@@ -422,7 +425,7 @@ public final class Inbound {
         if (refused == null) {
             return null;
         }
-        RefusalRow row = refused.find(packet);
+        RefusalRow row = refused.find(packet, announced != null);
         if (row == null) {
             refused.superseded(packet, nowMillis, effects);
             return null;

@@ -20,9 +20,9 @@ public final class RefusedPublishes {
     static final int COUNT_MAX = 4_096;
 
     /**
-     * A client retransmits before it sends anything new [MQTT-4.6.0-1]. So a new message this long
-     * after the latest refusal shows that the client is done with the refused ones. Until then, an
-     * older one may be waiting behind the latest.
+     * A client retransmits at the start of a connection [MQTT-4.6.0-1]. So a new message this long
+     * after that start, and after the latest refusal, shows that the client is done with the refused
+     * ones. Until then, one may be waiting behind a new message or behind the latest.
      */
     static final long SETTLED_MILLIS = 60_000;
 
@@ -31,6 +31,11 @@ public final class RefusedPublishes {
 
     private final long session;
     private final LinkedHashMap<Integer, RefusalRow> byPacketId = new LinkedHashMap<>(0);
+
+    /** True until a new connection sends its first new message, at {@link #resumedMillis}. */
+    private boolean reconnected;
+
+    private long resumedMillis;
 
     RefusedPublishes(long session) {
         this.session = session;
@@ -46,12 +51,26 @@ public final class RefusedPublishes {
 
     void restore(int packetId, RefusalRow row) {
         byPacketId.put(packetId, row);
+        reconnected = true;
     }
 
-    /** The refusal of the message that a packet retransmits; null for a new message. */
-    @Nullable RefusalRow find(Publish packet) {
-        RefusalRow row = packet.dup() ? byPacketId.get(packet.packetId()) : null;
-        return row != null && row.fingerprint() == fingerprint(packet.message()) ? row : null;
+    void attached() {
+        reconnected = true;
+    }
+
+    /**
+     * The refusal of the message that a packet retransmits; null for a new message.
+     *
+     * @param resends true if the client resends rejected messages. It then needs no DUP, which
+     *     MQTT.js never sets
+     */
+    @Nullable RefusalRow find(Publish packet, boolean resends) {
+        RefusalRow row = byPacketId.get(packet.packetId());
+        return row != null
+                        && (packet.dup() || (resends && row.lacking()))
+                        && row.fingerprint() == fingerprint(packet.message())
+                ? row
+                : null;
     }
 
     void add(int packetId, RefusalRow row, Effects effects) {
@@ -65,13 +84,17 @@ public final class RefusedPublishes {
     /** Forgets the refusals that a new message makes obsolete. */
     void superseded(Publish packet, long nowMillis, Effects effects) {
         forget(packet.packetId(), effects);
+        if (reconnected) {
+            reconnected = false;
+            resumedMillis = nowMillis;
+        }
         for (int i = 0; i < EXPIRED_PER_CALL && !packet.dup() && !byPacketId.isEmpty(); i++) {
             Map.Entry<Integer, RefusalRow> oldest = byPacketId.firstEntry();
             long latestMillis =
                     Math.max(
                             oldest.getValue().receivedMillis(),
                             byPacketId.lastEntry().getValue().receivedMillis());
-            if (nowMillis - latestMillis < SETTLED_MILLIS) {
+            if (nowMillis - Math.max(latestMillis, resumedMillis) < SETTLED_MILLIS) {
                 return;
             }
             forget(oldest.getKey(), effects);

@@ -1,6 +1,8 @@
 package io.carillon.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
@@ -72,6 +74,63 @@ class InboundReconnectTest {
                     new PublishSequence(SessionBench.SESSION, id, id < 3),
                     receive(id, false, id).sequence());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void aRejectedMessageKeepsItsNumberBehindANewOneAfterALongAbsence(
+            boolean restarted, boolean dup) {
+        PublishSequence rejected = rejectWithoutReasonCode(1, 7);
+        if (restarted) {
+            bench.restart(true);
+        }
+        bench.nowMillis += 10 * RefusedPublishes.SETTLED_MILLIS;
+        reconnectWithoutReasonCodes(2);
+        routed(receive(2, false, 8), ReasonCode.SUCCESS);
+
+        Exchange retry = receive(1, dup, 7);
+        assertTrue(retry.isRetry());
+        assertEquals(rejected.number(), retry.sequence().number());
+    }
+
+    @Test
+    void aRejectionIsForgottenOnceTheNextConnectionHasSettled() {
+        rejectWithoutReasonCode(1, 7);
+        reconnectWithoutReasonCodes(2);
+        receive(2, false, 8);
+        bench.nowMillis += RefusedPublishes.SETTLED_MILLIS;
+        receive(3, false, 9);
+        assertEquals(0, bench.refusals.size());
+    }
+
+    @Test
+    void aRebootedDeviceMayReuseTheIdentifierOfARejectedMessage() {
+        rejectWithoutReasonCode(1, 7);
+        reconnectWithoutReasonCodes(2);
+        assertFalse(receive(1, false, 8).isRetry());
+    }
+
+    /** [MQTT-4.3.3-9] */
+    @ParameterizedTest
+    @CsvSource({"false, SERVER_BUSY", "true, QUOTA_EXCEEDED"})
+    void afterAReasonCodeTheSameContentIsANewMessage(boolean resends, ReasonCode reason) {
+        if (resends) {
+            reconnectWithoutReasonCodes(1);
+        }
+        routed(receive(1, false, 7), reason);
+        assertFalse(receive(1, false, 7).isRetry());
+    }
+
+    private PublishSequence rejectWithoutReasonCode(int packetId, int payload) {
+        reconnectWithoutReasonCodes(1);
+        Exchange exchange = receive(packetId, false, payload);
+        routed(exchange, ReasonCode.SERVER_BUSY);
+        return exchange.sequence();
+    }
+
+    private void reconnectWithoutReasonCodes(long attachment) {
+        bench.attach(16);
+        bench.session.inbound().begin(new PublishAttempt(attachment, 0));
     }
 
     @ParameterizedTest
