@@ -21,8 +21,8 @@ public final class RefusedPublishes {
 
     /**
      * A client retransmits at the start of a connection [MQTT-4.6.0-1]. So a new message this long
-     * after that start, and after the latest refusal, shows that the client is done with the refused
-     * ones. Until then, one may be waiting behind a new message or behind the latest.
+     * after that start, and after the latest refusal, shows that the client is done with the
+     * refused ones. Until then, one may be waiting behind a new message or behind the latest.
      */
     static final long SETTLED_MILLIS = 60_000;
 

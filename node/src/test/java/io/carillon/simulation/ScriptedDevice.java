@@ -28,7 +28,9 @@ import io.carillon.simulation.world.SimSocket;
 import io.carillon.simulation.world.World;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /** A client that publishes numbered messages, and records the numbers that it receives. */
@@ -44,6 +46,11 @@ final class ScriptedDevice implements SimSocket.Listener {
     final List<Integer> numbers = new ArrayList<>();
     final List<byte[]> payloads = new ArrayList<>();
     final List<Integer> acknowledged = new ArrayList<>();
+
+    /** Like {@link #numbers}, but with a QoS 2 message at its PUBREL, where Paho delivers it. */
+    final List<Integer> released = new ArrayList<>();
+
+    private final Map<Integer, Integer> unreleased = new HashMap<>();
     boolean acknowledges;
     boolean connected;
     boolean unsubscribed;
@@ -151,6 +158,11 @@ final class ScriptedDevice implements SimSocket.Listener {
                 byte[] payload = publish.message().payload();
                 payloads.add(payload);
                 numbers.add(payload.length == 0 ? EMPTY : ByteBuffer.wrap(payload).getInt());
+                if (publish.qos() == QoS.EXACTLY_ONCE) {
+                    unreleased.put(publish.packetId(), numbers.getLast());
+                } else {
+                    released.add(numbers.getLast());
+                }
                 if (publish.qos().acknowledged()) {
                     acknowledgements.add(
                             publish.qos() == QoS.AT_LEAST_ONCE
@@ -167,7 +179,12 @@ final class ScriptedDevice implements SimSocket.Listener {
                     acknowledged.add(puback.packetId() - 1);
             case Pubrec pubrec when !pubrec.reason().isError() ->
                     send(new Pubrel(pubrec.packetId()));
-            case Pubrel pubrel -> send(new Pubcomp(pubrel.packetId()));
+            case Pubrel pubrel -> {
+                if (unreleased.containsKey(pubrel.packetId())) {
+                    released.add(unreleased.remove(pubrel.packetId()));
+                }
+                send(new Pubcomp(pubrel.packetId()));
+            }
             case Connack connack -> connected = !connack.reason().isError();
             case Pingresp _ -> pings++;
             case Unsuback _ -> unsubscribed = true;

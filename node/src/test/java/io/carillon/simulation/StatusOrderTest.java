@@ -152,6 +152,40 @@ class StatusOrderTest {
                         device -> device.publish("t", AT_LEAST_ONCE, retain, 4, ONLINE)));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "AT_MOST_ONCE, false, 2",
+        "AT_MOST_ONCE, true, 3",
+        "AT_LEAST_ONCE, false, 3",
+        "AT_LEAST_ONCE, true, 4",
+        "EXACTLY_ONCE, false, 2"
+    })
+    void theCurrentValueFollowsTheReleaseOfAQos2Will(QoS qos, boolean resubscribes, int countMax) {
+        start(Absence.RECONNECT);
+        fleetMember(0).subscribe().socket.close();
+        bed.step(1_000);
+        device(QoS.EXACTLY_ONCE);
+        device(QoS.EXACTLY_ONCE).publish("t", qos, true, 4, ONLINE);
+        bed.step(1_000);
+        ScriptedDevice dashboard =
+                new ScriptedDevice(
+                        bed.world(),
+                        bed.machine(dashboardNode),
+                        "member0",
+                        false,
+                        0,
+                        10,
+                        null,
+                        false);
+        if (resubscribes) {
+            dashboard.subscribe();
+        }
+        bed.step(500);
+        drain(dashboard);
+        assertEquals(ONLINE, dashboard.released.getLast());
+        assertTrue(dashboard.released.size() <= countMax, dashboard.released::toString);
+    }
+
     /** What a dashboard gets that was offline while a device died, returned and did this. */
     private List<Integer> afterAWill(Absence absence, Consumer<ScriptedDevice> returned) {
         start(absence);

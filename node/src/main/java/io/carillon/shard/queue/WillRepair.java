@@ -109,11 +109,10 @@ final class WillRepair {
                                                 && TopicSets.matches(
                                                         each.filter().pattern(), topic.name()))
                         .toList();
-        // At QoS 1 or 2, the value has been in the queue.
-        if (!wills.lacks(message)
-                || !writer.wants(current)
+        if (!writer.wants(current)
                 || matching.isEmpty()
-                || matching.stream().anyMatch(each -> writer.qos(current, each).acknowledged())) {
+                || matching.stream()
+                        .anyMatch(each -> !wills.lacks(message, writer.qos(current, each)))) {
             session.outbox().hasCurrentValue(topic);
             return true;
         }
