@@ -134,6 +134,21 @@ class WorkingConsumerTest {
         assertEquals(kept, drain("backend"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"35, 10", "10000, 3"})
+    void anAbandonedMemberGetsOnlyWhatIsNeverCutBack(int bytes, int kept) {
+        start(SETTINGS);
+        working("worker", "$share/g/a").leave();
+        connect("removed").subscribe("$share/g/a", AT_LEAST_ONCE).leave();
+        for (int i = 0; i < 200; i++) {
+            node.publish("a", "x".repeat(bytes), AT_LEAST_ONCE);
+            node.run();
+        }
+        node.advanceSeconds(20);
+        assertEquals(200 - kept, drain("worker"));
+        assertEquals(kept, drain("removed"));
+    }
+
     @Test
     void aConsumerThatNeverAcknowledgedStopsNobody() {
         start(SETTINGS);

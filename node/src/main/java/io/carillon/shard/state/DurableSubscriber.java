@@ -245,7 +245,7 @@ public final class DurableSubscriber implements Subscriber {
                                         .features()
                                         .shared()
                                         .isBacklogged(unsent, stalled));
-        boolean fullNow = !online && isFull();
+        boolean fullNow = !online && isFull(shard.loans());
         if (now != stalled || fullNow != full) {
             full = fullNow;
             stalled = now;
@@ -258,11 +258,22 @@ public final class DurableSubscriber implements Subscriber {
         return full;
     }
 
-    /** Whether a message of its average size exceeds its limits or its share. */
-    private boolean isFull() {
+    /**
+     * Whether a message of its average size could be lost here: it exceeds a fixed limit, or the
+     * queue is abandoned and nearly large enough to be cut back.
+     */
+    private boolean isFull(Loans loans) {
         Outbox outbox = session.outbox();
-        return outbox.messages() > 0
-                && outbox.isFullFor((int) (outbox.size().bytes() / outbox.messages()));
+        if (outbox.messages() == 0) {
+            return false;
+        }
+        long bytes = outbox.size().bytes();
+        boolean exceeds = outbox.isFullFor((int) (bytes / outbox.messages()));
+        if (!loans.usesBudget(this)) {
+            return exceeds;
+        }
+        boolean large = bytes + outbox.messages() * Loan.ENTRY_OVERHEAD_BYTES > Loan.SMALL_BYTES / 3;
+        return (exceeds || large) && !loans.isLossless(this);
     }
 
     /**

@@ -111,7 +111,7 @@ public final class Loans {
                 || (usesBudget(queue) && activity.isWorking(queue.session().row()));
     }
 
-    private boolean usesBudget(DurableSubscriber queue) {
+    boolean usesBudget(DurableSubscriber queue) {
         return queue.session().outbox().limits().overflow().borrows()
                 && (queue.kind() == QueueKind.CLIENT
                         || (queue.kind() == QueueKind.BRIDGE
