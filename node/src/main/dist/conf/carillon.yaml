@@ -560,7 +560,7 @@ mqtt:
     # Unsent messages at which a member of a shared subscription is skipped while another member has fewer
     #maxBacklog: 1000
     # Time after which an offline member's QoS 1 messages go to connected members
-    #offlineTimeout: off
+    #offlineTimeout: 3d
 
 # MQTT-SN listeners (mqttsn and mqttsns). The mqtt settings also apply to their clients.
 mqttsn:

@@ -157,7 +157,7 @@ final class DefaultsTest {
             mqtt.sessions.maxBytesPerUser 0
             mqtt.sessions.offlineInMemory 8192
             mqtt.shared.maxBacklog 1000
-            mqtt.shared.offlineTimeout 0
+            mqtt.shared.offlineTimeout 259200000
             mqtt.sharedSubscriptions true
             mqtt.sparkplugAware false
             mqtt.subscriptionIdentifiers true

@@ -408,7 +408,7 @@ public final class MqttKeys {
             KEYS.of(
                     "mqtt.shared.offlineTimeout",
                     Units.orWord("off", 0, Units.millis("1s", "3650d")),
-                    "off",
+                    "3d",
                     "Time after which an offline member's QoS 1 messages go to connected members");
 
     private MqttKeys() {}

@@ -272,7 +272,8 @@ public final class DurableSubscriber implements Subscriber {
         if (!loans.usesBudget(this)) {
             return exceeds;
         }
-        boolean large = bytes + outbox.messages() * Loan.ENTRY_OVERHEAD_BYTES > Loan.SMALL_BYTES / 3;
+        boolean large =
+                bytes + outbox.messages() * Loan.ENTRY_OVERHEAD_BYTES > Loan.SMALL_BYTES / 3;
         return (exceeds || large) && !loans.isLossless(this);
     }
 
