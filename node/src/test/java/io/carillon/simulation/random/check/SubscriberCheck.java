@@ -325,6 +325,7 @@ record SubscriberCheck(
 
     /**
      * A QoS 0 message is kept for an offline client only with {@code mqtt.queue.qos0WhileOffline}.
+     * A retained one may also follow a will of its topic.
      */
     private void checkOfflineQos0(Published message) {
         long routedBy = message.acceptedBy() + Deadlines.DELIVERY_MILLIS;
@@ -334,9 +335,22 @@ record SubscriberCheck(
                                 each ->
                                         each.openedAt > routedBy
                                                 || each.deadlines.endedBy() < message.sentAt)
-                && !run.settings.has("mqtt.queue.qos0WhileOffline")) {
+                && !run.settings.has("mqtt.queue.qos0WhileOffline")
+                && !followsWill(message)) {
             findings.report(Check.P8_BOUNDS, client, "was offline, but got", message);
         }
+    }
+
+    private boolean followsWill(Published message) {
+        return message.retain
+                && session.inbox.all().stream()
+                        .map(each -> each.message)
+                        .takeWhile(each -> !each.equals(message))
+                        .anyMatch(
+                                each ->
+                                        each.isWill
+                                                && each.retain
+                                                && each.topic.equals(message.topic));
     }
 
     private void checkOptions(Delivery delivery) {
