@@ -91,7 +91,8 @@ class FreeSpaceTest {
         do {
             image = publish(run.newMessage("images", QoS.AT_LEAST_ONCE, IMAGE_BYTES));
             run.world.pass(500);
-        } while (image.isAcknowledged());
+        } while (image.isAcknowledged() && run.messages.size() < 500);
+        assertFalse(image.isAcknowledged(), "the disk cannot hold all acknowledged images");
         long added = run.messages.stream().filter(each -> each.matches("images")).count() - 290;
         assertTrue(added * IMAGE_BYTES > 15 << 20, "added: " + added);
         Published note = publish(run.newMessage("scans", QoS.AT_LEAST_ONCE, 10));
@@ -127,6 +128,7 @@ class FreeSpaceTest {
         leave(run.nodes.getFirst(), 16 << 20);
         int retained = 0;
         while (retain("maps/" + retained).isAcknowledged()) {
+            assertTrue(retained < 200, "the disk cannot hold all acknowledged maps");
             retained++;
         }
         assertTrue(retained * IMAGE_BYTES > 22 << 20, "retained: " + retained);
