@@ -39,7 +39,7 @@ final class LinkCredentials {
     /** Kubelets deliver a changed Secret within two minutes of each other. */
     static final Duration REPLACED_CA_GRACE = Duration.ofMinutes(10);
 
-    private static final Logger LOG = LoggerFactory.getLogger(LinkCredentials.class);
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.link.grpc");
 
     private final Optional<LinkTls> tls;
     private final AdvancedTlsX509KeyManager keys = new AdvancedTlsX509KeyManager();
