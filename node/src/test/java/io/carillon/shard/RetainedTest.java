@@ -128,7 +128,7 @@ class RetainedTest {
     }
 
     @Test
-    void aFullStoreRejectsFurtherTopicsButTakesEveryReplacement() {
+    void aFullStoreRejectsFurtherTopicsButTakesReplacementsUpToTwiceItsLimit() {
         ShardSettings settings =
                 TestSettings.of(TestNode.SETTINGS.queue(), true, 10_000, 3, 20, 1_000);
         node = TestNode.start(1, settings);
@@ -138,6 +138,7 @@ class RetainedTest {
         assertEquals(ReasonCode.SUCCESS, retain("c", "1"));
         assertEquals(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, retain("d", "1"));
         assertEquals(ReasonCode.SUCCESS, retain("a", "123456789012345"));
+        assertEquals(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, retain("a", "1".repeat(40)));
         assertEquals(ReasonCode.SUCCESS, retain("a", "54321"));
         assertEquals(ReasonCode.SUCCESS, retain("b", ""));
         assertEquals(ReasonCode.SUCCESS, retain("d", "1"));

@@ -157,8 +157,8 @@ public final class RetainedStore {
     }
 
     /**
-     * Returns why there is no room for a message's topic, or null if there is. A replacement always
-     * fits, and so do the broker's own messages, such as wills, which no client could resend.
+     * Returns why there is no room for a message's topic, or null if there is. The broker's own
+     * messages, such as wills, always fit, because no client could resend them.
      */
     private @Nullable PublishOutcome lackOfRoom(Publication publication) {
         Message message = publication.message();
@@ -168,11 +168,21 @@ public final class RetainedStore {
                         : shard.diskSpace().budget().hasHeadroom(shard.number())
                                 ? null
                                 : NO_HEADROOM;
-        return outcome == null
-                        || publication.mayUseReserve()
-                        || shard.ownRetained().get(message.topic()) != null
+        return outcome == null || publication.mayUseReserve() || fitsAsReplacement(message)
                 ? null
                 : outcome;
+    }
+
+    /** Values may grow beyond the limit on bytes, but only until they have doubled it. */
+    private boolean fitsAsReplacement(Message message) {
+        RetainedRow replaced = shard.ownRetained().get(message.topic());
+        if (replaced == null) {
+            return false;
+        }
+        int more = message.bytes() - replaced.message().bytes();
+        return more <= 0
+                || (shard.metrics().retainedBytes.get() + more) / 2
+                        <= share(shard.settings().retainedBytesMax());
     }
 
     /**
