@@ -17,6 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which offline sessions make room for new ones at the node's session limit. */
@@ -106,6 +107,20 @@ final class SessionDisplacementTest {
         List.of("c", "d", "e").forEach(this::connect);
         assertEquals(1, displaced());
         assertHasItsMessage("a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"71, false", "73, true"})
+    void aDeviceThatSleepsOutlastsOldRandomClientIdsWithMessages(int hours, boolean kept) {
+        start(settings(FOUR_SESSIONS, 100));
+        List.of("a", "b").forEach(this::leaveWithMessage);
+        node.clock.advanceMillis(hours * 3_600_000L);
+        node.advanceSeconds(2);
+        visit("c");
+        visit("c");
+        List.of("d", "e").forEach(this::connect);
+        assertEquals(1, displaced());
+        assertEquals(kept, connect("c").sessionPresent());
     }
 
     @Test

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Empty sessions go first. Within both kinds, those that no client has ever resumed go first, as
  * random client IDs leave them behind. Then the longest-offline one goes.
+ *
+ * <p>The sessions of random client IDs usually collect messages, and a device's is empty whenever
+ * it leaves. So a resumed empty session outlasts those that have been offline three days longer.
  */
 final class DisplacementOrder {
     /** A resumed session with messages is kept this long, because its consumer may just be down. */
@@ -136,8 +139,11 @@ final class DisplacementOrder {
             return Overdraft.NONE;
         }
         // Deleting a session publishes its delayed will early.
-        return (queued || row.hasWill() ? HAS_MESSAGES : 0)
-                + (resumed ? RESUMED : 0)
-                + Math.max(0, row.detachedAtMillis());
+        boolean empty = !queued && !row.hasWill();
+        long since = Math.max(0, row.detachedAtMillis());
+        if (empty) {
+            return resumed ? HAS_MESSAGES + since - WORKING_MILLIS : since;
+        }
+        return HAS_MESSAGES + (resumed ? RESUMED : 0) + since;
     }
 }
