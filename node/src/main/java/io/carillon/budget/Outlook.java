@@ -20,6 +20,11 @@ public record Outlook(long usedBytes, long limitBytes, long secondsLeft) {
         return (double) usedBytes / Math.max(1, limitBytes);
     }
 
+    /** The time until the limit is reached if at least that many bytes are added per second. */
+    public long secondsLeft(long growthPerSecond) {
+        return Math.min(secondsLeft, secondsToFill(limitBytes - usedBytes, growthPerSecond));
+    }
+
     static long secondsToFill(long roomBytes, long growthPerSecond) {
         if (roomBytes <= 0) {
             return 0;

@@ -11,6 +11,8 @@ import io.carillon.budget.Volume;
 import io.carillon.metadata.Capability;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.PublishSequence;
+import io.carillon.session.QueueLimits;
+import io.carillon.session.QueueLimits.Overflow;
 import io.carillon.shard.TestNode.TestReceipt;
 import io.carillon.shard.api.ShardSettings;
 import java.time.Duration;
@@ -122,6 +124,23 @@ class WorkingConsumerTest {
 
         assertEquals(201, drain("backend"));
         assertEquals(0, node.metrics.queueFull.sum());
+    }
+
+    /** A bridge's share is 1 GiB, which can be more than the disk. */
+    @Test
+    void aQueueIsNamedAheadAlsoWithinItsShare() {
+        QueueLimits large =
+                new QueueLimits(1_000_000, 1L << 30, false, 4)
+                        .with(new Overflow(false, true, false));
+        start(TestSettings.of(large, false, 10, 10, 1_000, 10_000));
+        working("backend", "a").leave();
+        setSpare(1 << 20);
+        for (int second = 0; second < 30; second++) {
+            node.publish("a", "x".repeat(10_000), AT_LEAST_ONCE);
+            node.advanceSeconds(1);
+        }
+        long seconds = node.shards.diskSpace().budget().borrowers().get("backend").secondsLeft();
+        assertTrue(seconds > 0 && seconds < 3_600, seconds + " s");
     }
 
     @ParameterizedTest

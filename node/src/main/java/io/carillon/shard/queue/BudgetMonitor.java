@@ -23,6 +23,7 @@ import io.carillon.storage.Space;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -277,7 +278,32 @@ public final class BudgetMonitor {
                         new DiskBudget.Borrower(each.debt().bytes(), outlook.secondsLeft()));
             }
         }
+        showWithinShare(ofProtected, shown);
         budget.show(shard.number(), shown);
+    }
+
+    /**
+     * Adds the fastest-growing protected queues that borrow nothing yet, since a share can exceed
+     * the free space.
+     */
+    private void showWithinShare(Outlook ofProtected, Map<String, DiskBudget.Borrower> shown) {
+        long millis = Math.max(0, shard.now() - sampledMillis);
+        Map<Loan, Long> growing = new LinkedHashMap<>();
+        for (Loan loan : shard.loans().all()) {
+            long growth = loan.sampleShareGrowth(millis);
+            if (loan.isProtected() && loan.bytes() == 0 && growth > 0) {
+                growing.put(loan, growth);
+            }
+        }
+        growing.entrySet().stream()
+                .sorted(Map.Entry.<Loan, Long>comparingByValue().reversed())
+                .limit(FIRST_IN_LINE)
+                .forEach(
+                        each ->
+                                shown.put(
+                                        DropRecord.shortened(each.getKey().clientId),
+                                        new DiskBudget.Borrower(
+                                                0, ofProtected.secondsLeft(each.getValue()))));
     }
 
     private void trim(List<Loan> all, List<Sample> line, ShardBudget limits) {

@@ -44,6 +44,8 @@ public final class Loan {
     private long irreducibleBytes;
     private long grownBytes;
     private double growthPerSecond;
+    private long grownShareBytes;
+    private double shareGrowthPerSecond;
 
     Loan(long session, LoanRow row) {
         this.session = session;
@@ -124,6 +126,7 @@ public final class Loan {
                         ? Math.max(1, Math.round(total - total / shares))
                         : 0;
         grownBytes += measured ? now - bytes : 0;
+        grownShareBytes += measured ? total - now - shareBytes : 0;
         measured = true;
         irreducibleBytes = now == bytes ? irreducibleBytes : 0;
         bytes = now;
@@ -144,10 +147,22 @@ public final class Loan {
 
     /** Ends a sampling period of this length. */
     public Debt sample(long millis) {
-        growthPerSecond =
-                (growthPerSecond * GROWTH_MILLIS + grownBytes * 1_000.0) / (GROWTH_MILLIS + millis);
+        growthPerSecond = averaged(growthPerSecond, grownBytes, millis);
         grownBytes = 0;
         return new Debt(kind(), sinceMillis, 1, bytes, Math.round(growthPerSecond), storedBytes());
+    }
+
+    /**
+     * Like {@link #sample}; returns the bytes per second that it adds to the disk within its share.
+     */
+    public long sampleShareGrowth(long millis) {
+        shareGrowthPerSecond = averaged(shareGrowthPerSecond, grownShareBytes, millis);
+        grownShareBytes = 0;
+        return density.stored(Math.round(shareGrowthPerSecond));
+    }
+
+    private static double averaged(double perSecond, long grown, long millis) {
+        return (perSecond * GROWTH_MILLIS + grown * 1_000.0) / (GROWTH_MILLIS + millis);
     }
 
     /** Returns the whole queue's size on disk. */
