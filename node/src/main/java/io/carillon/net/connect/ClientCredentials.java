@@ -112,9 +112,16 @@ final class ClientCredentials {
      * learn of a revocation later than this one.
      */
     boolean forbidWill() {
-        return broker.access().accounts().isRevoked(client.identity())
-                || willWithdrawn
-                || isWillRevoked();
+        if (!willWithdrawn && !broker.access().accounts().isRevoked(client.identity())) {
+            return isWillRevoked();
+        }
+        if (usersWill != null) {
+            LOG.info(
+                    "dropping the will of client {}: its access is withdrawn, so {} keeps its last value",
+                    client.id(),
+                    usersWill.topic());
+        }
+        return true;
     }
 
     /** The topic of a user's will that {@link #forbidWill} drops; null if there is none. */

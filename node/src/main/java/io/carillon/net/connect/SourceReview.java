@@ -124,8 +124,10 @@ final class SourceReview extends Timeouts.Entry implements RecheckQueue.Recheck 
         chain.rechecks().remove(this);
     }
 
+    /** A withdrawn login ends the permissions from sources, but not those of the local ACL. */
     boolean forbidsWill() {
-        return willDeniedSince != NEVER || (login != null && login.whyWithdrawn() != null);
+        return willDeniedSince != NEVER
+                || (decisions != null && login != null && login.whyWithdrawn() != null);
     }
 
     void subscribed(Subscribed subscription) {

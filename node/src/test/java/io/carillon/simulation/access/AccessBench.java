@@ -177,6 +177,11 @@ final class AccessBench {
         apply(call);
     }
 
+    void allowPublishing(String user, String topic) {
+        var rule = SimOperator.rule(true, "publish", List.of(topic));
+        apply(nodes.operator().putUser(user, StoredUser.EMPTY.withRules(List.of(rule))));
+    }
+
     void finalizeUpgrade() {
         apply(nodes.operator().finalizeUpgrade());
     }

@@ -177,6 +177,31 @@ final class DecisionLifetimeTest {
         assertEquals(List.of(2), reader.got);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDeletedAccountsWillIsPublishedUnlessTheSourceDecidesItsTopics(
+            boolean decidesTopics, @TempDir Path directory) throws IOException {
+        if (!decidesTopics) {
+            bench =
+                    new AccessBench(
+                            directory,
+                            false,
+                            Map.of("authSources.sim.http.login.url", "https://auth.invalid/${username}"));
+            service = bench.nodes.authService();
+            service.logins = _ -> ALLOW;
+            bench.allow("ann", "a/#");
+            bench.allowPublishing("bob", "a/will");
+        }
+        AccessBench.Reader reader = bench.subscribe("ann", true, "a/#");
+        AccessBench.Reader device = withWill("bob", 1);
+        assertTrue(device.isOpen());
+        service.logins = request -> request.get("username").equals("ann") ? ALLOW : DENY;
+        invalidate(null);
+        bench.run(5_000);
+        assertFalse(device.isOpen());
+        assertEquals(decidesTopics ? List.of() : List.of(1), reader.got);
+    }
+
     @Test
     void accountsThatAreDeletedBeforeTheirFirstRecheckAreDisconnected() {
         List<AccessBench.Reader> fleet =
