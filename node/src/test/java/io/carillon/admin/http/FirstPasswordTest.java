@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.testing.Carillonctl;
 import io.carillon.testing.UserClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +44,23 @@ final class FirstPasswordTest extends AccessFixture {
             assertEquals(List.of("by-certificate"), rows(ok("GET users", ""), "users", "name"));
 
             command("is added", "user add a --generate --yes");
+            app.expectRevoked();
+        }
+    }
+
+    @Test
+    void redirectedInputIsNotTakenAsTheAnswerOnATerminal() throws Exception {
+        start();
+        Carillonctl.Program program = ctl.program();
+        Map<String, String> terminal = Map.of("HOME", folder.toString(), "CARILLONCTL_SCREEN", "24 80");
+        ctl =
+                new Carillonctl(
+                        ctl.address(),
+                        folder,
+                        (_, out, err, arguments) -> program.run(terminal, out, err, arguments));
+        try (UserClient app = anonymous()) {
+            fails(1, "add --yes", "user add a");
+            command("(?s)old-app.*1 change applied", applying("access: {denyAnonymous: true}"));
             app.expectRevoked();
         }
     }

@@ -1,5 +1,6 @@
 package io.carillon.api.cli;
 
+import io.carillon.api.cli.connect.Problem;
 import io.carillon.api.cli.output.Cell;
 import io.carillon.api.v1.AccessImpact;
 import io.carillon.api.v1.AclServiceGrpc;
@@ -19,9 +20,18 @@ final class Lockout {
 
     /** For a change that hits clients which the command does not select. A script needs --yes. */
     void confirm(Carillonctl ctl, AccessImpact impact, String cause) {
-        if (name(ctl, impact)) {
-            ctl.ask(yes, cause);
+        if (!name(ctl, impact) || yes) {
+            return;
         }
+        if (!isInteractive(ctl)) {
+            throw new Problem(cause + "; add --yes to confirm");
+        }
+        ctl.ask(false, cause);
+    }
+
+    /** Redirected input holds a password, a manifest or a script's list, and not an answer. */
+    private static boolean isInteractive(Carillonctl ctl) {
+        return ctl.out().screen().terminal() && PasswordInput.terminal().isPresent();
     }
 
     /** Confirms the end of anonymous access, if the command's password would be the first. */
@@ -49,8 +59,8 @@ final class Lockout {
      * nothing stops a script that responds to an incident.
      */
     void announce(Carillonctl ctl, Supplier<AccessImpact> dryRun) {
-        if (preview(ctl, dryRun)) {
-            ctl.ask(yes || !ctl.out().screen().terminal(), "This applies at once");
+        if (preview(ctl, dryRun) && isInteractive(ctl)) {
+            ctl.ask(yes, "This applies at once");
         }
     }
 

@@ -18,10 +18,14 @@ import java.util.Optional;
 final class PasswordInput {
     private PasswordInput() {}
 
-    static ByteString read(String user) {
+    /** Empty if standard input or output is redirected. */
+    static Optional<Console> terminal() {
         // Depending on the JDK version, the console is null or reports that it is not a terminal.
-        Optional<Console> terminal =
-                Optional.ofNullable(System.console()).filter(Console::isTerminal);
+        return Optional.ofNullable(System.console()).filter(Console::isTerminal);
+    }
+
+    static ByteString read(String user) {
+        Optional<Console> terminal = terminal();
         ByteString password = terminal.isPresent() ? ask(terminal.get(), user) : line(System.in);
         if (password.isEmpty()) {
             throw new Problem(
