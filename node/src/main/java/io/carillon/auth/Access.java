@@ -317,6 +317,12 @@ public final class Access {
                     revoked);
         }
         String user = identity.userName();
+        String claimed = login.userName();
+        // Until a password is stored, a revoked device's credentials pass as an anonymous login.
+        if (user == null && claimed != null && accounts.isRevoked(Identity.of(claimed, login))) {
+            return new AuthResult.Refused(
+                    ReasonCode.NOT_AUTHORIZED, "user " + claimed + " is revoked");
+        }
         String reason = user == null ? null : banCheck.ofUser(user);
         return reason == null ? clientIds.refusal(login, identity) : banned(reason);
     }

@@ -130,11 +130,9 @@ final class CertificateApi extends CertificateServiceImplBase {
         if (!request.getReason().isEmpty()) {
             row.setReason(request.getReason());
         }
+        // Before the revocation closes the connections.
         CertificateChange closed =
-                holders.find(
-                        FindCertificateConnections.newBuilder()
-                                .setId(row.getId())); // before the revocation closes the
-        // connections
+                holders.find(FindCertificateConnections.newBuilder().setId(row.getId()));
 
         CertificateChange.Builder done =
                 commit(

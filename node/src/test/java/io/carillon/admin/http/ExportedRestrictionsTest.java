@@ -50,6 +50,33 @@ final class ExportedRestrictionsTest extends AccessFixture {
     }
 
     @Test
+    void aRevokedDeviceIsRejectedByABrokerThatHasNoPasswordsYet() throws Exception {
+        start();
+        String stolen = device("stolen");
+        command("is revoked", "user revoke stolen");
+        String exported = export();
+
+        folder = Files.createDirectory(folder.resolve("second"));
+        start();
+        command("changes applied", applying(exported));
+        assertEquals(NOT_AUTHORIZED, login("stolen", stolen));
+        assertEquals(SUCCESS, login("unverified", "pw"));
+    }
+
+    @Test
+    void aRevocationAndANewPasswordNameTheConnectedClientsFirst() throws Exception {
+        start();
+        for (String action : List.of("password --generate", "revoke")) {
+            String user = action.split(" ")[0];
+            try (UserClient pump =
+                    new UserClient(mqtt(), "pump", user, device(user), 0, null).accepted()) {
+                command("pump .user " + user + ". is disconnected", "user " + action + " " + user);
+                pump.expectRevoked();
+            }
+        }
+    }
+
+    @Test
     void aLimitIsReplacedAsAWholeAndTheApplyCanBeUndone() throws Exception {
         start();
         command("acme", "limit set --tenant acme --rate 5 --max-connections 2");

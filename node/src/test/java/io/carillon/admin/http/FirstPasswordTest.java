@@ -52,7 +52,8 @@ final class FirstPasswordTest extends AccessFixture {
     void redirectedInputIsNotTakenAsTheAnswerOnATerminal() throws Exception {
         start();
         Carillonctl.Program program = ctl.program();
-        Map<String, String> terminal = Map.of("HOME", folder.toString(), "CARILLONCTL_SCREEN", "24 80");
+        Map<String, String> terminal =
+                Map.of("HOME", folder.toString(), "CARILLONCTL_SCREEN", "24 80");
         ctl =
                 new Carillonctl(
                         ctl.address(),

@@ -186,7 +186,9 @@ final class DecisionLifetimeTest {
                     new AccessBench(
                             directory,
                             false,
-                            Map.of("authSources.sim.http.login.url", "https://auth.invalid/${username}"));
+                            Map.of(
+                                    "authSources.sim.http.login.url",
+                                    "https://auth.invalid/${username}"));
             service = bench.nodes.authService();
             service.logins = _ -> ALLOW;
             bench.allow("ann", "a/#");

@@ -15,6 +15,11 @@ import java.util.stream.IntStream;
 record BanPreview(Ban ban) {
     private static final int CANDIDATES_MAX = 1_000;
 
+    /** Finds the connected clients of a user. */
+    static BanPreview ofUser(String name) {
+        return new BanPreview(Ban.newBuilder().setKind(Ban.Kind.USER).setValue(name).build());
+    }
+
     AccessImpact impact(Channel channel) {
         AccessImpact.Builder impact = AccessImpact.newBuilder();
         try {

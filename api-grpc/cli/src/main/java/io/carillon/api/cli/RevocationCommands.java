@@ -74,8 +74,11 @@ final class RevocationCommands {
         @Override
         public void run() {
             Carillonctl ctl = parent.ctl;
-            if (!dryRun && (deleteSessions || deleteRetained)) {
-                ctl.confirm(yes, "Deleting the data of user " + name);
+            if (!dryRun) {
+                Lockout.preview(ctl, () -> BanPreview.ofUser(name).impact(ctl.calls()));
+                if (deleteSessions || deleteRetained) {
+                    ctl.confirm(yes, "Deleting the data of user " + name);
+                }
             }
             RevokeUserResponse done =
                     stub().revokeUser(

@@ -233,6 +233,9 @@ final class UserCommand {
                     @Nullable String overlap,
             @Mixin Lockout lockout) {
         lockout.confirmPassword(ctl);
+        if (overlap == null) {
+            lockout.announce(ctl, () -> BanPreview.ofUser(name).impact(ctl.calls()));
+        }
         if (generate || overlap != null) {
             RotatePasswordRequest.Builder rotation =
                     RotatePasswordRequest.newBuilder()
