@@ -18,7 +18,12 @@ import org.junit.jupiter.api.Test;
 
 /** The retransmission of a rejected retained message. */
 class RetainedResendTest {
-    private final Testbed bed = new Testbed(1, true, Map.of("cluster.shards", 1), _ -> {});
+    private final Testbed bed =
+            new Testbed(
+                    1,
+                    true,
+                    Map.of("cluster.shards", 1, "listeners.tcp.disconnectOnRejection", false),
+                    _ -> {});
     private final List<Boolean> stored = new ArrayList<>();
 
     @Test

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.ConnectProperties;
-import io.carillon.mqtt.packet.Disconnect;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
@@ -57,8 +56,8 @@ class RejoiningNodeTest {
         }
 
         assertTrue(former.closed);
-        assertEquals(
-                List.of(Disconnect.class), former.packets.stream().map(Packet::getClass).toList());
+        // Not even a DISCONNECT, after which it might not retransmit its message.
+        assertEquals(List.of(), former.packets);
         assertFalse(bystander.closed);
     }
 
