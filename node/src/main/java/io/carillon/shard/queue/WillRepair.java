@@ -14,6 +14,8 @@ import io.carillon.shard.api.RetainedPage;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.topic.TopicSets;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -119,10 +121,12 @@ final class WillRepair {
         if (!writer.hasRoom(message.bytes()) || !shard.journal().takesMore()) {
             return false;
         }
-        Subscription subscription = matching.getFirst();
+        Subscription subscription =
+                Collections.max(
+                        matching, Comparator.comparing(each -> each.options().maximumQos()));
         writer.add(
                 message,
-                QoS.AT_MOST_ONCE,
+                writer.qos(current, subscription),
                 subscription.options().retainAsPublished(),
                 subscription.identifier(),
                 MessageKind.RETAINED);

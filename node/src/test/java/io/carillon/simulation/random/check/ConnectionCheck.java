@@ -137,7 +137,9 @@ public record ConnectionCheck(RunContext run, Findings findings, Client client) 
                         run.settings.rejectsByClosing(client.options.version)
                                 && connection.wasHeldBack(end)
                                 // An earlier disconnect would make a storm of reconnects.
-                                && (end >= connection.openedAt + run.settings.rejectionMillis()
+                                && (end + run.health.clockError(end)
+                                                >= connection.openedAt
+                                                        + run.settings.rejectionMillis()
                                         || !run.health.wereAllShardsSteady(end - 1_000, end)),
                         Excuse.FULL_QUEUE)
                 .unless(mayYieldToAbandoned(connection, end), Excuse.RACE)

@@ -132,20 +132,31 @@ public final class DeliveryCheck {
     }
 
     /**
-     * The wills that were retransmitted behind a retained QoS 0 message, which then has to follow
-     * again.
+     * The wills after which a retained value is repeated: those that are retransmitted behind it,
+     * and one at QoS 2 that a client may deliver only after that value at a lower QoS.
      */
     private long willsBetween(Delivery first, Delivery last) {
-        if (first.equals(last) || !first.message.retain || last.qos.acknowledged()) {
+        if (first.equals(last) || !first.message.retain || last.qos == QoS.EXACTLY_ONCE) {
             return 0;
         }
-        return inbox.all().subList(inbox.all().indexOf(first), inbox.all().indexOf(last)).stream()
-                .filter(
-                        each ->
-                                each.message.isWill
-                                        && each.qos.acknowledged()
-                                        && each.message.topic.equals(first.message.topic))
-                .count();
+        List<Delivery> all = inbox.all();
+        int from = all.indexOf(first);
+        Predicate<Delivery> isWill =
+                each ->
+                        each.message.isWill
+                                && each.qos.acknowledged()
+                                && each.message.topic.equals(first.message.topic);
+        boolean overtookRelease =
+                first.qos != QoS.EXACTLY_ONCE
+                        && all.subList(0, from).stream()
+                                .anyMatch(
+                                        isWill.and(
+                                                each ->
+                                                        each.qos == QoS.EXACTLY_ONCE
+                                                                && each.connection
+                                                                        == first.connection));
+        return all.subList(from, all.indexOf(last)).stream().filter(isWill).count()
+                + (overtookRelease ? 1 : 0);
     }
 
     /**
