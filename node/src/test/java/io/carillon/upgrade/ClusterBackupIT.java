@@ -60,14 +60,14 @@ final class ClusterBackupIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"FOURTH, 16", "FIFTH, 5"})
+    @CsvSource({"FOURTH, 16", "FIFTH, 5", "SIXTH, 16"})
     @Tag("soak")
     void aBackupAtALevelInBetweenRestoresWhole(Release release, int shards) throws IOException {
         aReleasesBackupRestoresWholeAtItsFeatureLevel(release, shards);
     }
 
     @ParameterizedTest
-    @CsvSource({"THIRD, 5", "SIXTH, 16"})
+    @CsvSource({"THIRD, 5", "SEVENTH, 16"})
     void aReleasesBackupRestoresWholeAtItsFeatureLevel(Release release, int shards)
             throws IOException {
         Archive archive = new Archive(release, 3);

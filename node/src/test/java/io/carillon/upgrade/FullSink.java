@@ -40,7 +40,8 @@ final class FullSink implements Part {
         nodes.publish(TOPIC, "queued");
         PacketClient publisher = nodes.connect(PUBLISHER);
         publisher.send(rejected(false));
-        publisher.awaitClosed();
+        nodes.awaitOutput("rejected", "queue list --payloads " + BYSTANDER.clientId());
+        publisher.close();
     }
 
     @Override
