@@ -111,6 +111,10 @@ public final class Inbound {
         private State state = State.IDLE;
         private Origin origin = Origin.THIS_CONNECTION;
         private boolean retry;
+
+        /** Whether the current connection has retransmitted it. */
+        private boolean retransmitted;
+
         private @Nullable PublishAttempt attempt;
         private long receivedMillis;
 
@@ -253,16 +257,26 @@ public final class Inbound {
     }
 
     /**
-     * Numbers a new message. If restored ones may still be retransmitted, it begins another series,
-     * so that each shard still knows whether it has those.
+     * Numbers a new message. It begins another series if an earlier number may be retransmitted
+     * behind it, so that each shard still knows whether it has that one.
      */
-    private long nextNumber(Effects effects) {
+    private long nextNumber(Publish packet, Effects effects) {
         if (!hasSeries) {
             dropRestored(effects);
-        } else if (restored > 0 && lastNumber == lastRestored) {
+        } else if ((restored > 0 && lastNumber == lastRestored)
+                || (packet.dup() && hasYoungerExchange())) {
             lastNumber = PublishSequence.endOfSeries(lastNumber);
         }
         return ++lastNumber;
+    }
+
+    /** A client retransmits by age, so an exchange that it has not retransmitted yet is younger. */
+    private boolean hasYoungerExchange() {
+        return exchanges.values().stream()
+                .anyMatch(
+                        each ->
+                                !each.retransmitted
+                                        && isHiddenByNewNumbers(each.sequence.number()));
     }
 
     /** Whether a shard that has a new message would take that number for a duplicate. */
@@ -298,6 +312,7 @@ public final class Inbound {
         }
         pastRestored |= known != null && known.sequence.number() > lastRestored;
         if (known != null && known.isUnanswered()) {
+            known.retransmitted = true;
             if (attempt != null && known.attempt != null && attempt.isAfter(known.attempt)) {
                 attempt = known.attempt;
             }
@@ -312,7 +327,7 @@ public final class Inbound {
         Exchange exchange = known != null ? known : retry(packet, nowMillis, effects);
         if (exchange == null) {
             PublishSequence sequence =
-                    PublishSequence.ofSession(session, nextNumber(effects), packet.dup());
+                    PublishSequence.ofSession(session, nextNumber(packet, effects), packet.dup());
             InboundRow row =
                     new InboundRow(
                             sequence.number(),
@@ -325,6 +340,7 @@ public final class Inbound {
         }
         pastRestored |= exchange.sequence.number() > lastRestored;
         exchange.origin = Origin.THIS_CONNECTION;
+        exchange.retransmitted = known != null || exchange.retry || packet.dup();
         exchange.fingerprint =
                 exchange.fingerprint != 0
                         ? exchange.fingerprint
@@ -407,6 +423,7 @@ public final class Inbound {
             refused.attached();
         }
         for (Exchange each : exchanges.values()) {
+            each.retransmitted = false;
             if (each.origin == Origin.THIS_CONNECTION) {
                 each.origin = Origin.EARLIER_CONNECTION;
             }

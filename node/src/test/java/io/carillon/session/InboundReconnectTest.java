@@ -2,6 +2,7 @@ package io.carillon.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.Message;
@@ -61,6 +62,27 @@ class InboundReconnectTest {
         assertEquals(
                 new PublishSequence(third.session(), third.number() + 1, false),
                 receive(4, false, 4).sequence());
+    }
+
+    /** After the next crash, Paho retransmits the older messages first. */
+    @Test
+    void retransmissionsBehindANewMessageDoNotHideItsNumber() {
+        PublishSequence hello = receive(3, false, 3).sequence();
+        PublishSequence first = receive(1, true, 1).sequence();
+        PublishSequence second = receive(2, true, 2).sequence();
+
+        assertNotEquals(hello.session(), first.session());
+        assertEquals(first.session(), second.session());
+    }
+
+    @Test
+    void retransmissionsInOrderStayInTheirSeries() {
+        routed(receive(1, false, 1), ReasonCode.SUCCESS);
+        receive(2, false, 2);
+        bench.attach(16);
+        receive(1, true, 1);
+        receive(2, true, 2);
+        assertEquals(3, receive(3, true, 3).sequence().number());
     }
 
     /** MQTT.js retransmits first, and without DUP. */

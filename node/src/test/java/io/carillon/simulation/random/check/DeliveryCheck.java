@@ -153,8 +153,11 @@ public final class DeliveryCheck {
                                         isWill.and(
                                                 each ->
                                                         each.qos == QoS.EXACTLY_ONCE
-                                                                && each.connection
-                                                                        == first.connection));
+                                                                && (each.connection
+                                                                                == first.connection
+                                                                        || each.finishedAt
+                                                                                >= first.message
+                                                                                        .sentAt)));
         return all.subList(from, all.indexOf(last)).stream().filter(isWill).count()
                 + (overtookRelease ? 1 : 0);
     }
