@@ -146,18 +146,17 @@ public final class DeliveryCheck {
                         each.message.isWill
                                 && each.qos.acknowledged()
                                 && each.message.topic.equals(first.message.topic);
+        int connectionThen =
+                all.stream()
+                        .takeWhile(each -> each.at <= first.message.sentAt)
+                        .mapToInt(each -> each.connection)
+                        .max()
+                        .orElse(-1);
         boolean overtookRelease =
                 first.qos != QoS.EXACTLY_ONCE
                         && all.subList(0, from).stream()
-                                .anyMatch(
-                                        isWill.and(
-                                                each ->
-                                                        each.qos == QoS.EXACTLY_ONCE
-                                                                && (each.connection
-                                                                                == first.connection
-                                                                        || each.finishedAt
-                                                                                >= first.message
-                                                                                        .sentAt)));
+                                .filter(each -> each.connection >= connectionThen)
+                                .anyMatch(isWill.and(each -> each.qos == QoS.EXACTLY_ONCE));
         return all.subList(from, all.indexOf(last)).stream().filter(isWill).count()
                 + (overtookRelease ? 1 : 0);
     }
