@@ -67,6 +67,7 @@ final class CostBudgetTest {
     @Test
     void noOperationExceedsItsBudget() throws IOException {
         ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
+        loadBudgetClasses();
         measure(1);
         measure(3);
         if (file.writes()) {
@@ -78,6 +79,12 @@ final class CostBudgetTest {
                         "%s\nIf the work is needed, record it in %s with\n  %s"
                                 .formatted(
                                         String.join("\n", excesses), file.name(), file.command()));
+    }
+
+    /** A queue reaches the disk budget only after the warm-up, and loading classes allocates. */
+    private static void loadBudgetClasses() {
+        CostBench bench = new CostBench(1);
+        count(bench, Operation.OFFLINE_QUEUING.prepare(bench), WARM_UP_ROUNDS + ROUNDS);
     }
 
     private void measure(int nodes) throws IOException {
