@@ -65,7 +65,24 @@ final class RemoteClients {
     /** Connections that their node may still announce again after a lost link. */
     private final Set<AttachmentKey> unconfirmed = new HashSet<>();
 
+    /** Their channels by node and shard, so that an audit examines only those of its own shard. */
+    private final Map<NodeId, Map<Integer, List<RemoteClientChannel>>> doubted = new HashMap<>();
+
+    private final List<Departure> departures = new ArrayList<>();
+
     private boolean retrying;
+
+    /** A node whose lost connections are being ended, and those of them that need no end. */
+    private static final class Departure {
+        final NodeId node;
+        final LongPredicate rejoined;
+        final Set<AttachmentKey> settled = new HashSet<>();
+
+        Departure(NodeId node, LongPredicate rejoined) {
+            this.node = node;
+            this.rejoined = rejoined;
+        }
+    }
 
     RemoteClients(Peers peers, Shards shards, Loop loop, LongSupplier numbers) {
 
@@ -158,6 +175,11 @@ final class RemoteClients {
         channel.attachment = reattach.attachment();
 
         unconfirmed.remove(AttachmentKey.of(channel));
+        for (Departure departure : departures) {
+            if (departure.node.equals(from)) {
+                departure.settled.add(AttachmentKey.of(channel));
+            }
+        }
         shards.reattach(
                 new ReattachRequest(
                         reattach.clientId(),
@@ -203,6 +225,7 @@ final class RemoteClients {
     /** Removes and returns the channels of an unreachable node. Nothing more is sent to them. */
     Collection<RemoteClientChannel> lost(NodeId node) {
         announced.remove(node);
+        doubted.remove(node);
         redirects.forget(node);
         Map<Long, RemoteClientChannel> lost = byNode.remove(node);
         if (lost == null) {
@@ -218,16 +241,12 @@ final class RemoteClients {
      * again.
      */
     void gone(NodeId node, Collection<RemoteClientChannel> lost, LongPredicate rejoined) {
-        Set<AttachmentKey> back = new HashSet<>();
+        Departure departure = new Departure(node, rejoined);
         byNode.getOrDefault(node, Map.of())
                 .values()
-                .forEach(each -> back.add(AttachmentKey.of(each)));
-        for (RemoteClientChannel channel : lost) {
-            if (channel.attachment != 0 && !back.contains(AttachmentKey.of(channel))) {
-                unconfirmed.add(AttachmentKey.of(channel));
-            }
-        }
-        endUnconfirmed(lost.iterator(), new ArrayList<>(), rejoined);
+                .forEach(each -> departure.settled.add(AttachmentKey.of(each)));
+        departures.add(departure);
+        endLost(departure, lost.iterator(), new ArrayList<>());
     }
 
     /**
@@ -235,31 +254,30 @@ final class RemoteClients {
      * waits for all announcements, because that node may have kept its lease and still serve them.
      * Works in slices, because this loop also carries the heartbeats of Raft and the lease.
      */
-    private void endUnconfirmed(
-            Iterator<RemoteClientChannel> lost,
-            List<RemoteClientChannel> waiting,
-            LongPredicate rejoined) {
+    private void endLost(
+            Departure departure, Iterator<RemoteClientChannel> lost, List<RemoteClientChannel> waiting) {
         for (int i = 0; i < SLICE_LOST && lost.hasNext(); i++) {
             RemoteClientChannel channel = lost.next();
             AttachmentKey key = AttachmentKey.of(channel);
-            if (!unconfirmed.contains(key)) {
+            if (channel.attachment == 0 || departure.settled.contains(key)) {
                 continue;
             }
             BitSet complete = announced.get(channel.node());
-            if (rejoined.test(channel.number())
+            if (departure.rejoined.test(channel.number())
                     && (complete == null || !complete.get(shards.number(channel.clientId())))) {
                 waiting.add(channel);
             } else {
+                departure.settled.add(key);
                 unconfirmed.remove(key);
                 shards.vanished(key.clientId(), key.attachment());
             }
         }
         if (lost.hasNext()) {
-            loop.executeYielding(() -> endUnconfirmed(lost, waiting, rejoined));
+            loop.executeYielding(() -> endLost(departure, lost, waiting));
         } else if (!waiting.isEmpty()) {
-            loop.schedule(
-                    RETRY_MILLIS,
-                    () -> endUnconfirmed(waiting.iterator(), new ArrayList<>(), rejoined));
+            loop.schedule(RETRY_MILLIS, () -> endLost(departure, waiting.iterator(), new ArrayList<>()));
+        } else {
+            departures.remove(departure);
         }
     }
 
@@ -268,22 +286,27 @@ final class RemoteClients {
      * CONNECT.
      */
     void doubt(NodeId node) {
+        Map<Integer, List<RemoteClientChannel>> byShard = new HashMap<>();
         for (RemoteClientChannel channel : byNode.getOrDefault(node, Map.of()).values()) {
             if (channel.attachment != 0) {
                 unconfirmed.add(AttachmentKey.of(channel));
+                byShard.computeIfAbsent(shards.number(channel.clientId()), _ -> new ArrayList<>()).add(channel);
             }
         }
+        doubted.put(node, byShard);
     }
 
+    /** Ends the doubted connections that the node has left out. Audits repeat this every second. */
     void announcedAll(NodeId node, int shard) {
         announced.computeIfAbsent(node, _ -> new BitSet()).set(shard);
-        if (unconfirmed.isEmpty()) {
+        Map<Integer, List<RemoteClientChannel>> byShard = doubted.get(node);
+        List<RemoteClientChannel> channels = byShard == null ? null : byShard.remove(shard);
+        if (channels == null) {
             return;
         }
-        for (RemoteClientChannel channel :
-                List.copyOf(byNode.getOrDefault(node, Map.of()).values())) {
+        for (RemoteClientChannel channel : channels) {
             AttachmentKey key = AttachmentKey.of(channel);
-            if (unconfirmed.contains(key) && shards.number(key.clientId()) == shard) {
+            if (channel.equals(find(node, channel.number())) && unconfirmed.contains(key)) {
                 remove(channel);
                 shards.vanished(key.clientId(), key.attachment());
             }

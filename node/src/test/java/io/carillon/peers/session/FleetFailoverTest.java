@@ -3,9 +3,13 @@ package io.carillon.peers.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.peers.SessionMessage;
 import io.carillon.peers.session.TestConnection.Options;
+import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -77,6 +81,30 @@ class FleetFailoverTest {
 
         assertEquals(count, leader.metrics.wills.sum());
         assertEquals(0, leader.metrics.sessionsOnline.get());
+    }
+
+    @Test
+    void anAuditDoesNotExamineTheConnectionsOfAHealthyNode() {
+        connect(5 * DEVICES);
+        TestConnection.ask(successor, "doubted", Options.DURABLE);
+        cluster.run();
+        leader.cluster.execute(() -> leader.sessions.met(successor.id));
+        cluster.run();
+        ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        AtomicLong bytes = new AtomicLong();
+
+        for (int repeat = 0; repeat < 2; repeat++) { // the first one loads classes
+            leader.cluster.execute(
+                    () -> {
+                        long before = thread.getCurrentThreadAllocatedBytes();
+                        leader.sessions.received(edge.id, new SessionMessage.AuditRequest(1, 0));
+                        bytes.set(thread.getCurrentThreadAllocatedBytes() - before);
+                    });
+            cluster.run();
+        }
+
+        assertTrue(bytes.get() < 5 * DEVICES, bytes + " bytes");
+        assertEquals(5 * DEVICES + 1, leader.metrics.sessionsOnline.get());
     }
 
     /** Loses a part of the fleet, and the rest when those wills are late. */
