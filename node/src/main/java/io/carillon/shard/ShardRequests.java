@@ -50,16 +50,20 @@ final class ShardRequests {
         return answer;
     }
 
-    /** Like {@link #call}, but waits for no load: the task must expect deferred sessions. */
-    <T extends @Nullable Object> CompletableFuture<T> callIfServing(
+    /** Like {@link #call}, but the task must expect deferred sessions. The broker's own never are. */
+    <T extends @Nullable Object> CompletableFuture<T> callWhileLoading(
             BiConsumer<Leadership, CompletableFuture<T>> task) {
         CompletableFuture<T> answer = new CompletableFuture<>();
-        if (shard.isServing()) {
-            post(leader -> attempt(leader, task, answer), () -> decline(answer));
-        } else {
-            decline(answer);
-        }
+        post(leader -> attempt(leader, task, answer), () -> decline(answer));
         return answer;
+    }
+
+    /** Like {@link #callWhileLoading}, but fails instead of waiting for the shard to open. */
+    <T extends @Nullable Object> CompletableFuture<T> callIfServing(
+            BiConsumer<Leadership, CompletableFuture<T>> task) {
+        return shard.isServing()
+                ? callWhileLoading(task)
+                : CompletableFuture.failedFuture(new NotLeader(site.number()));
     }
 
     private <T extends @Nullable Object> void attempt(

@@ -17,6 +17,7 @@ import io.carillon.shard.api.ConsumerLag;
 import io.carillon.shard.api.DiskSpace;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.PublishRights;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.ReattachRequest;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.RetainedPage;
@@ -280,9 +281,14 @@ public final class Shards implements SessionOwner, RetainedSource {
                 (leader, done) -> done.complete(task.apply(leader.supervision())));
     }
 
+    /** The same for one session. That of a sink or bridge does not wait for the devices to load. */
     public <T extends @Nullable Object> CompletableFuture<T> admin(
             String clientId, Function<LeaderAdmin, T> task) {
-        return admin(number(clientId), task);
+        int number = number(clientId);
+        return QueueKind.isEvictable(clientId)
+                ? admin(number, task)
+                : requests[number].callWhileLoading(
+                        (leader, done) -> done.complete(task.apply(leader.supervision())));
     }
 
     /**

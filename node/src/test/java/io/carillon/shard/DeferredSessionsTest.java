@@ -19,6 +19,7 @@ import io.carillon.record.Rows;
 import io.carillon.session.SessionCommand;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.NotLeader;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.ReattachRequest;
 import io.carillon.shard.api.ShardSize;
 import io.carillon.shard.api.SinkSession;
@@ -28,6 +29,7 @@ import io.carillon.storage.Cursor;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -209,6 +211,26 @@ class DeferredSessionsTest extends FleetShard {
         Subscriptions found = search.find(request);
         assertEquals(1, found.getSubscriptionsCount());
         assertEquals(List.of(0), found.getCoverage().getLedList());
+    }
+
+    /** A starting node waits only ten seconds for these, and then acknowledges without them. */
+    @Test
+    void newSinksAndBridgesDoNotWaitForTheDevices() {
+        SinkSession sink = new SinkSession("s", 0, 1, "f123456789abcdef", true, true, 0, 0);
+        SinkQueues sinks = new SinkQueues(shards);
+        String bridge = QueueKind.BRIDGE.clientId("b");
+        elect();
+        var before = sinks.describe();
+        var bridged = shards.admin(bridge, leader -> leader.describe(List.of(bridge), _ -> true));
+        var _ = sinks.enrol(sink, List.of(TestClient.subscription("data/#", QoS.AT_LEAST_ONCE)));
+        publish("data/1");
+        var backlog = sinks.backlog(sink.clientId());
+        runRequests();
+
+        assertFalse(shards.areLoaded());
+        assertEquals(List.of(), before.resultNow());
+        assertEquals(List.of(), bridged.resultNow());
+        assertEquals(OptionalLong.of(1), backlog.resultNow());
     }
 
     @Test
