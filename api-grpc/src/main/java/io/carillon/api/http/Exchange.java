@@ -57,8 +57,14 @@ final class Exchange {
         return caller;
     }
 
-    /** Returns the most bytes that the body can have; throws if that exceeds {@code max}. */
-    int bodyBytes(int max) throws HttpProblem {
+    /** The memory that a body may take. */
+    interface Memory {
+        /** Throws unless a body of that size fits. */
+        void require(int bytes) throws HttpProblem;
+    }
+
+    /** Returns the body's announced size, or 0 if it is chunked; throws if that exceeds the limit. */
+    private int announcedBytes(int max) throws HttpProblem {
         String coding =
                 String.join(",", request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING));
         if (!coding.isEmpty() && !coding.equalsIgnoreCase("chunked")) {
@@ -68,7 +74,7 @@ final class Exchange {
         }
         long length =
                 HttpUtil.isTransferEncodingChunked(request)
-                        ? max
+                        ? 0
                         : HttpUtil.getContentLength(request, 0L);
         if (length > max) {
             throw HttpProblem.tooLarge(max);
@@ -76,7 +82,8 @@ final class Exchange {
         return (int) length;
     }
 
-    byte[] body(int max) throws IOException, HttpProblem {
+    byte[] body(int max, Memory memory) throws IOException, HttpProblem {
+        memory.require(announcedBytes(max));
         if (HttpUtil.is100ContinueExpected(request)) {
             connection.send(
                     new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
@@ -93,6 +100,7 @@ final class Exchange {
             if (body.size() + bytes.length > max) {
                 throw HttpProblem.tooLarge(max);
             }
+            memory.require(body.size() + bytes.length);
             body.writeBytes(bytes);
         }
         return body.toByteArray();

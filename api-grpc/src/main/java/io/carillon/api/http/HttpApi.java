@@ -205,22 +205,12 @@ final class HttpApi {
                         : url;
         try (LocalCall call = LocalCall.begin(method, credentials, attributes(exchange))) {
             boolean largeImport = isLargeImport(route, exchange);
-            int bytes = exchange.bodyBytes(largeImport ? IMPORT_BYTES_MAX : bodyBytesMax);
-            Semaphore budget = largeImport ? largeImports : bodies;
-            if (!budget.tryAcquire(bytes)) {
-                throw new HttpProblem(
-                        Status.Code.UNAVAILABLE,
-                        "too many large requests are in flight on this node; try again");
-            }
             Message request;
-            try {
-                request =
-                        JsonRequests.read(
-                                route, fields, headers, exchange.body(bytes), call.newRequest());
+            try (var memory = new BodyReservation(largeImport ? largeImports : bodies)) {
+                byte[] body = exchange.body(largeImport ? IMPORT_BYTES_MAX : bodyBytesMax, memory);
+                request = JsonRequests.read(route, fields, headers, body, call.newRequest());
                 call.ask(request);
                 exchange.warn(call.warning());
-            } finally {
-                budget.release(bytes);
             }
             try {
                 JsonResponses.write(route, request, call, exchange);

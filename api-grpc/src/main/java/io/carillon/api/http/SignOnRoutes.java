@@ -31,7 +31,7 @@ record SignOnRoutes(SignOnService service) {
                     json.addProperty("verifier", redirect.verifier());
                 }
                 case "POST /sso/finish" -> {
-                    byte[] body = exchange.body(exchange.bodyBytes(BODY_BYTES_MAX));
+                    byte[] body = exchange.body(BODY_BYTES_MAX, _ -> {});
                     Url form = Url.of("?" + Url.utf8(body, "the body"));
                     json.addProperty(
                             "token",

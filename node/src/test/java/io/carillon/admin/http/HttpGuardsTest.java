@@ -20,12 +20,14 @@ import io.carillon.testing.Commands;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -211,6 +213,30 @@ final class HttpGuardsTest {
             node.sendRaw(node.head("POST users-import", huge)).assertProblem(413, "split the file");
             node.sendRaw(chunked + "zz\r\n").assertProblem(400, "invalid chunked encoding");
             node.sendRaw("hello\r\n\r\n").assertProblem(400, "not a valid HTTP/1.1 request");
+        }
+    }
+
+    @Test
+    void aChunkedBodyTakesOnlyTheMemoryOfItsChunks() throws Exception {
+        List<Socket> open = new ArrayList<>();
+        try (HttpNode node = new HttpNode(data)) {
+            List<String> headers =
+                    List.of("Transfer-Encoding: chunked", "Expect: 100-continue", "Connection: close");
+            for (int i = 0; i < 20; i++) {
+                Socket socket = node.open();
+                open.add(socket);
+                socket.getOutputStream().write(node.head("POST publish/a", headers).getBytes(UTF_8));
+                assertEquals("HTTP/1.1 100", new String(socket.getInputStream().readNBytes(12), UTF_8));
+            }
+            for (Socket socket : open) {
+                socket.getOutputStream().write("1\r\nx\r\n0\r\n\r\n".getBytes(UTF_8));
+                String response = new String(socket.getInputStream().readAllBytes(), UTF_8);
+                assertTrue(response.contains("HTTP/1.1 200"), response);
+            }
+        } finally {
+            for (Socket socket : open) {
+                socket.close();
+            }
         }
     }
 
