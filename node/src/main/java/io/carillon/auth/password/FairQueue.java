@@ -38,6 +38,14 @@ final class FairQueue<T> {
         return dropped;
     }
 
+    /** Gives the next turn to a source that has just one item. */
+    synchronized void preferIfNew(String source) {
+        Deque<T> items = bySource.get(source);
+        if (items != null && items.size() == 1) {
+            bySource.putFirst(source, items);
+        }
+    }
+
     /** The queue must not be empty. */
     synchronized T remove() {
         Map.Entry<String, Deque<T>> next = bySource.pollFirstEntry();

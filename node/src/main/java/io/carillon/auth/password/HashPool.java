@@ -19,6 +19,9 @@ public final class HashPool implements AutoCloseable {
     /** Clients time out after ten seconds, so hashing for them later would be wasted. */
     private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(8);
 
+    /** The source of all tasks with that limit. */
+    private static final String TIMED = "";
+
     private record Job(Runnable task, Runnable full) {}
 
     private final FairQueue<Job> waiting = new FairQueue<>(WAITING_MAX);
@@ -45,11 +48,13 @@ public final class HashPool implements AutoCloseable {
 
     /**
      * Queues a task whose client may leave unnoticed. {@code tooLate} runs instead if it waits too
-     * long or the queue is full.
+     * long or the queue is full. A lone one, such as an operator's login, runs next, because a whole
+     * round of sources could exceed its time.
      */
     public void run(Runnable task, Runnable tooLate) {
         long asked = nanoTime();
-        runInTurn("", () -> (nanoTime() - asked < WAIT_NANOS_MAX ? task : tooLate).run(), tooLate);
+        runInTurn(TIMED, () -> (nanoTime() - asked < WAIT_NANOS_MAX ? task : tooLate).run(), tooLate);
+        waiting.preferIfNew(TIMED);
     }
 
     /**

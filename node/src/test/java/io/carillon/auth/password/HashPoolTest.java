@@ -55,6 +55,18 @@ final class HashPoolTest {
     }
 
     @Test
+    void anOperatorDoesNotWaitBehindAReconnectingFleet() {
+        for (int i = 0; i < 900; i++) {
+            login("address-" + i, "device-" + i);
+        }
+        pool.run(() -> hashed.add("operator"), () -> rejected.add("operator"));
+        thread.runPendingTasks();
+
+        assertEquals("operator", hashed.getFirst());
+        assertEquals(List.of(), rejected);
+    }
+
+    @Test
     void aCallerThatMayHaveLeftUnnoticedWaitsEightSeconds() {
         for (int i = 0; i < 201; i++) {
             pool.run(() -> hashed.add("in time"), () -> rejected.add("late"));
