@@ -37,6 +37,7 @@ public final class DurableSession {
     private Map<String, StreamCursor> streams = Map.of();
     private @Nullable Map<String, List<AccessPeriod>> access;
     private SessionRow row;
+    private int sharedSubscriptions;
     private long subscriptionBytes;
     private long accessBytes;
     private boolean ended;
@@ -168,7 +169,7 @@ public final class DurableSession {
     }
 
     public boolean hasSharedSubscription() {
-        return subscriptions.values().stream().anyMatch(each -> each.filter().isShared());
+        return sharedSubscriptions > 0;
     }
 
     /** Returns the memory of its subscriptions, as estimated by {@link SessionBytes}. */
@@ -283,6 +284,7 @@ public final class DurableSession {
         Subscription before = subscriptions.put(subscription.filter().text(), subscription);
         if (before == null) {
             subscriptionBytes += SessionBytes.of(subscription.filter());
+            sharedSubscriptions += subscription.filter().isShared() ? 1 : 0;
             if (StreamFilter.of(subscription.filter()) != null) {
                 streams = streams.isEmpty() ? new LinkedHashMap<>(2) : streams;
                 streams.put(subscription.filter().text(), StreamCursor.INITIAL);
@@ -313,6 +315,7 @@ public final class DurableSession {
             streams.remove(filter);
         }
         subscriptionBytes -= SessionBytes.of(subscription.filter());
+        sharedSubscriptions -= subscription.filter().isShared() ? 1 : 0;
     }
 
     /**
