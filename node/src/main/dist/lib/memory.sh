@@ -29,6 +29,12 @@ memory_limit() {
     [ "$least" -eq "$machine" ] || echo "$least"
 }
 
+# Succeeds if the kernel gives huge pages only to programs that ask for them.
+has_huge_pages_on_request() {
+    set -- /sys/kernel/mm/transparent_hugepage/enabled
+    [ -r "$1" ] && read -r modes <"$1" && [ "$modes" != "${modes#*\[madvise\]}" ]
+}
+
 # Sets memory_opts to the options for Java; what the user gives comes after them, and wins.
 find_memory_options() {
     # What was freed goes back to the system.
@@ -40,6 +46,10 @@ find_memory_options() {
     # With the one set, glibc no longer raises the other, and would map each block of a write buffer anew.
     export MALLOC_MMAP_THRESHOLD_="${MALLOC_MMAP_THRESHOLD_:-8388608}"
     mib=$(memory_limit)
+    # A fleet's heap is too large for the TLB, above all in a virtual machine. A small node saves the memory instead.
+    if [ "${mib:-2048}" -ge 2048 ] && has_huge_pages_on_request; then
+        memory_opts="$memory_opts -XX:+UseTransparentHugePages"
+    fi
     [ "${mib:-0}" -ge 200 ] || return 0
     # Code, classes and threads take 150 MiB. Half of the rest is the heap's; the node divides the other half.
     memory_opts="$memory_opts -XX:MaxRAMPercentage=$((50 * (mib - 150) / mib))"
