@@ -114,6 +114,17 @@ class DeferredSessionsTest extends FleetShard {
     }
 
     @Test
+    void theBackgroundLoadSeeksOnlyTheIndexForEachSession() {
+        elect();
+        rowsRead = 0;
+        run();
+
+        assertEquals(DEVICES, metrics.sessions.get());
+        // Its row, two subscriptions, and two moves in the index.
+        assertTrue(rowsRead < 6 * DEVICES, rowsRead + " reads");
+    }
+
+    @Test
     void aBusyLoopLoadsInShortTasks() {
         elect();
         runRequests();

@@ -3,6 +3,7 @@ package io.carillon.shard.lifecycle;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.SessionRow;
+import io.carillon.session.DurableSession;
 import io.carillon.shard.api.ReattachRequest;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.IndexKeys;
@@ -133,6 +134,10 @@ public final class DeferredSessions {
 
     /** Loads a client's rows unless that is done; returns the work, in the unit of a slice. */
     public int load(String clientId) {
+        return load(clientId, Map.of());
+    }
+
+    private int load(String clientId, Map<Long, DurableSession> readAhead) {
         if (finished) {
             return 0;
         }
@@ -144,7 +149,7 @@ public final class DeferredSessions {
         }
         int work;
         try {
-            work = loader.load(rowsOf(clientId));
+            work = loader.load(rowsOf(clientId, readAhead), readAhead);
         } catch (RuntimeException e) {
             throw failed(e);
         }
@@ -162,10 +167,11 @@ public final class DeferredSessions {
         return failure;
     }
 
-    private List<SessionRow> rowsOf(String clientId) {
+    private List<SessionRow> rowsOf(String clientId, Map<Long, DurableSession> readAhead) {
         List<SessionRow> rows = new ArrayList<>(1);
         for (byte[] key : index.read(keys.client(clientId), Integer.MAX_VALUE)) {
-            SessionRow row = storedRow(key);
+            DurableSession known = readAhead.get(IndexKeys.sessionOf(key));
+            SessionRow row = known == null ? storedRow(key) : known.row();
             // The range also has the IDs that continue with U+0000, as that of holding queues does.
             if (row != null && row.clientId().equals(clientId)) {
                 rows.add(row);
@@ -273,14 +279,25 @@ public final class DeferredSessions {
         while (work < workMax && next < firstNew) {
             List<SessionRow> page = state.sessions(next, firstNew, PAGE);
             next = page.size() < PAGE ? firstNew : page.getLast().session() + 1;
+            Map<Long, DurableSession> readAhead = readUnloaded(page);
             for (SessionRow row : page) {
-                work += Math.max(1, load(row.clientId()));
+                work += Math.max(1, load(row.clientId(), readAhead));
             }
         }
         while (work < workMax && !reattaches.isEmpty()) {
             work += load(reattaches.firstEntry().getKey());
         }
         return !isEmpty();
+    }
+
+    /** The result stays valid, because nothing changes a client's rows before they are loaded. */
+    private Map<Long, DurableSession> readUnloaded(List<SessionRow> page) {
+        try {
+            return loader.read(
+                    page.stream().filter(row -> !loaded.contains(row.clientId())).toList());
+        } catch (RuntimeException e) {
+            throw failed(e);
+        }
     }
 
     public boolean isEmpty() {

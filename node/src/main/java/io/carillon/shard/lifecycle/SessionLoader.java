@@ -13,10 +13,11 @@ import org.jspecify.annotations.Nullable;
 /** Turns the stored rows of one client ID into its session and its wills. Opens no queue. */
 record SessionLoader(ShardContext shard, Sessions sessions, StateReader state) {
     /**
+     * Reads the sessions of these rows that can be resumed, with one cursor for all of them.
+     *
      * @param rows in the order of their numbers
-     * @return the number of rows and subscriptions
      */
-    int load(List<SessionRow> rows) {
+    Map<Long, DurableSession> read(List<SessionRow> rows) {
         Map<Long, DurableSession> resumable = new LinkedHashMap<>();
         for (SessionRow row : rows) {
             if (row.durable() && !sessions.isOver(row)) {
@@ -24,6 +25,23 @@ record SessionLoader(ShardContext shard, Sessions sessions, StateReader state) {
             }
         }
         state.complete(List.copyOf(resumable.values()));
+        return resumable;
+    }
+
+    /**
+     * @param rows in the order of their numbers
+     * @param readAhead sessions that need not be read again
+     * @return the number of rows and subscriptions
+     */
+    int load(List<SessionRow> rows, Map<Long, DurableSession> readAhead) {
+        Map<Long, DurableSession> resumable =
+                read(rows.stream().filter(row -> !readAhead.containsKey(row.session())).toList());
+        for (SessionRow row : rows) {
+            DurableSession session = readAhead.get(row.session());
+            if (session != null) {
+                resumable.put(row.session(), session);
+            }
+        }
         int work = rows.size();
         for (DurableSession session : resumable.values()) {
             work += session.subscriptions().size();
