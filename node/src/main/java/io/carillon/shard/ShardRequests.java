@@ -50,7 +50,9 @@ final class ShardRequests {
         return answer;
     }
 
-    /** Like {@link #call}, but the task must expect deferred sessions. The broker's own never are. */
+    /**
+     * Like {@link #call}, but the task must expect deferred sessions. The broker's own never are.
+     */
     <T extends @Nullable Object> CompletableFuture<T> callWhileLoading(
             BiConsumer<Leadership, CompletableFuture<T>> task) {
         CompletableFuture<T> answer = new CompletableFuture<>();

@@ -63,7 +63,9 @@ final class Exchange {
         void require(int bytes) throws HttpProblem;
     }
 
-    /** Returns the body's announced size, or 0 if it is chunked; throws if that exceeds the limit. */
+    /**
+     * Returns the body's announced size, or 0 if it is chunked; throws if that exceeds the limit.
+     */
     private int announcedBytes(int max) throws HttpProblem {
         String coding =
                 String.join(",", request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING));

@@ -48,12 +48,13 @@ public final class HashPool implements AutoCloseable {
 
     /**
      * Queues a task whose client may leave unnoticed. {@code tooLate} runs instead if it waits too
-     * long or the queue is full. A lone one, such as an operator's login, runs next, because a whole
-     * round of sources could exceed its time.
+     * long or the queue is full. A lone one, such as an operator's login, runs next, because a
+     * whole round of sources could exceed its time.
      */
     public void run(Runnable task, Runnable tooLate) {
         long asked = nanoTime();
-        runInTurn(TIMED, () -> (nanoTime() - asked < WAIT_NANOS_MAX ? task : tooLate).run(), tooLate);
+        runInTurn(
+                TIMED, () -> (nanoTime() - asked < WAIT_NANOS_MAX ? task : tooLate).run(), tooLate);
         waiting.preferIfNew(TIMED);
     }
 

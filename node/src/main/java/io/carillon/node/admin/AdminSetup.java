@@ -133,7 +133,8 @@ final class AdminSetup {
                             result::complete);
                     AuthResult.Final outcome = result.join().orElseThrow();
                     if (outcome instanceof AuthResult.Refused refusal
-                            && (refusal.reason() == ReasonCode.SERVER_UNAVAILABLE || refusal.reason() == ReasonCode.SERVER_BUSY)) {
+                            && (refusal.reason() == ReasonCode.SERVER_UNAVAILABLE
+                                    || refusal.reason() == ReasonCode.SERVER_BUSY)) {
                         throw new Refused(Code.UNAVAILABLE, refusal.cause());
                     }
                     if (outcome instanceof AuthResult.Refused refusal

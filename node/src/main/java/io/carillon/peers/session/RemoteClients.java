@@ -255,7 +255,9 @@ final class RemoteClients {
      * Works in slices, because this loop also carries the heartbeats of Raft and the lease.
      */
     private void endLost(
-            Departure departure, Iterator<RemoteClientChannel> lost, List<RemoteClientChannel> waiting) {
+            Departure departure,
+            Iterator<RemoteClientChannel> lost,
+            List<RemoteClientChannel> waiting) {
         for (int i = 0; i < SLICE_LOST && lost.hasNext(); i++) {
             RemoteClientChannel channel = lost.next();
             AttachmentKey key = AttachmentKey.of(channel);
@@ -275,7 +277,8 @@ final class RemoteClients {
         if (lost.hasNext()) {
             loop.executeYielding(() -> endLost(departure, lost, waiting));
         } else if (!waiting.isEmpty()) {
-            loop.schedule(RETRY_MILLIS, () -> endLost(departure, waiting.iterator(), new ArrayList<>()));
+            loop.schedule(
+                    RETRY_MILLIS, () -> endLost(departure, waiting.iterator(), new ArrayList<>()));
         } else {
             departures.remove(departure);
         }
@@ -290,7 +293,8 @@ final class RemoteClients {
         for (RemoteClientChannel channel : byNode.getOrDefault(node, Map.of()).values()) {
             if (channel.attachment != 0) {
                 unconfirmed.add(AttachmentKey.of(channel));
-                byShard.computeIfAbsent(shards.number(channel.clientId()), _ -> new ArrayList<>()).add(channel);
+                byShard.computeIfAbsent(shards.number(channel.clientId()), _ -> new ArrayList<>())
+                        .add(channel);
             }
         }
         doubted.put(node, byShard);

@@ -221,12 +221,17 @@ final class HttpGuardsTest {
         List<Socket> open = new ArrayList<>();
         try (HttpNode node = new HttpNode(data)) {
             List<String> headers =
-                    List.of("Transfer-Encoding: chunked", "Expect: 100-continue", "Connection: close");
+                    List.of(
+                            "Transfer-Encoding: chunked",
+                            "Expect: 100-continue",
+                            "Connection: close");
             for (int i = 0; i < 20; i++) {
                 Socket socket = node.open();
                 open.add(socket);
-                socket.getOutputStream().write(node.head("POST publish/a", headers).getBytes(UTF_8));
-                assertEquals("HTTP/1.1 100", new String(socket.getInputStream().readNBytes(12), UTF_8));
+                socket.getOutputStream()
+                        .write(node.head("POST publish/a", headers).getBytes(UTF_8));
+                assertEquals(
+                        "HTTP/1.1 100", new String(socket.getInputStream().readNBytes(12), UTF_8));
             }
             for (Socket socket : open) {
                 socket.getOutputStream().write("1\r\nx\r\n0\r\n\r\n".getBytes(UTF_8));
