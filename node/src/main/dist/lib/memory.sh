@@ -29,10 +29,13 @@ memory_limit() {
     [ "$least" -eq "$machine" ] || echo "$least"
 }
 
-# Succeeds if the kernel gives huge pages only to programs that ask for them.
-has_huge_pages_on_request() {
-    set -- /sys/kernel/mm/transparent_hugepage/enabled
-    [ -r "$1" ] && read -r modes <"$1" && [ "$modes" != "${modes#*\[madvise\]}" ]
+# Succeeds if the node may take 2 GiB, and the kernel gives huge pages only on request. $1 is the container's limit, if any.
+wants_huge_pages() {
+    set -- "$1" /sys/kernel/mm/transparent_hugepage/enabled
+    [ -r "$2" ] && [ -r /proc/meminfo ] || return 1
+    read -r modes <"$2"
+    read -r _ machine _ </proc/meminfo
+    [ "${1:-$((machine / 1024))}" -ge 2048 ] && [ "$modes" != "${modes#*\[madvise\]}" ]
 }
 
 # Sets memory_opts to the options for Java; what the user gives comes after them, and wins.
@@ -47,7 +50,7 @@ find_memory_options() {
     export MALLOC_MMAP_THRESHOLD_="${MALLOC_MMAP_THRESHOLD_:-8388608}"
     mib=$(memory_limit)
     # A fleet's heap is too large for the TLB, above all in a virtual machine. A small node saves the memory instead.
-    if [ "${mib:-2048}" -ge 2048 ] && has_huge_pages_on_request; then
+    if wants_huge_pages "$mib"; then
         memory_opts="$memory_opts -XX:+UseTransparentHugePages"
     fi
     [ "${mib:-0}" -ge 200 ] || return 0

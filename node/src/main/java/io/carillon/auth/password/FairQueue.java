@@ -12,9 +12,15 @@ import org.jspecify.annotations.Nullable;
 final class FairQueue<T> {
     private final int sizeMax;
     private final LinkedHashMap<String, Deque<T>> bySource = new LinkedHashMap<>();
+    private final String urgent;
+    private boolean urgentWasLast;
     private int size;
 
-    FairQueue(int sizeMax) {
+    /**
+     * @param urgent the source that gets every second turn
+     */
+    FairQueue(int sizeMax, String urgent) {
+        this.urgent = urgent;
         this.sizeMax = sizeMax;
     }
 
@@ -38,17 +44,14 @@ final class FairQueue<T> {
         return dropped;
     }
 
-    /** Gives the next turn to a source that has just one item. */
-    synchronized void preferIfNew(String source) {
-        Deque<T> items = bySource.get(source);
-        if (items != null && items.size() == 1) {
-            bySource.putFirst(source, items);
-        }
-    }
-
     /** The queue must not be empty. */
     synchronized T remove() {
+        Deque<T> urgentItems = bySource.get(urgent);
+        if (urgentItems != null && !urgentWasLast) {
+            bySource.putFirst(urgent, urgentItems);
+        }
         Map.Entry<String, Deque<T>> next = bySource.pollFirstEntry();
+        urgentWasLast = next.getKey().equals(urgent);
         T item = next.getValue().removeFirst();
         size--;
         if (!next.getValue().isEmpty()) {

@@ -24,7 +24,7 @@ public final class HashPool implements AutoCloseable {
 
     private record Job(Runnable task, Runnable full) {}
 
-    private final FairQueue<Job> waiting = new FairQueue<>(WAITING_MAX);
+    private final FairQueue<Job> waiting = new FairQueue<>(WAITING_MAX, TIMED);
     private final ExecutorService threads;
     private final LongSupplier nanoTime;
 
@@ -48,14 +48,13 @@ public final class HashPool implements AutoCloseable {
 
     /**
      * Queues a task whose client may leave unnoticed. {@code tooLate} runs instead if it waits too
-     * long or the queue is full. A lone one, such as an operator's login, runs next, because a
-     * whole round of sources could exceed its time.
+     * long or the queue is full. Such tasks get every second turn, because a whole round of sources
+     * could exceed their time.
      */
     public void run(Runnable task, Runnable tooLate) {
         long asked = nanoTime();
         runInTurn(
                 TIMED, () -> (nanoTime() - asked < WAIT_NANOS_MAX ? task : tooLate).run(), tooLate);
-        waiting.preferIfNew(TIMED);
     }
 
     /**

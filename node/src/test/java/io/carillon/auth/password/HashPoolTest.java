@@ -55,14 +55,16 @@ final class HashPoolTest {
     }
 
     @Test
-    void anOperatorDoesNotWaitBehindAReconnectingFleet() {
+    void operatorsDoNotWaitBehindAReconnectingFleet() {
         for (int i = 0; i < 900; i++) {
             login("address-" + i, "device-" + i);
         }
-        pool.run(() -> hashed.add("operator"), () -> rejected.add("operator"));
+        for (String operator : List.of("ann", "bob")) {
+            pool.run(() -> hashed.add(operator), () -> rejected.add(operator));
+        }
         thread.runPendingTasks();
 
-        assertEquals("operator", hashed.getFirst());
+        assertEquals(List.of("ann", "device-0", "bob", "device-1"), hashed.subList(0, 4));
         assertEquals(List.of(), rejected);
     }
 
