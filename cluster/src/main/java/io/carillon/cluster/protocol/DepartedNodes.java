@@ -25,6 +25,7 @@ public final class DepartedNodes implements MembersListener {
     private final BiConsumer<Peer, Consumer<Boolean>> isDeserted;
     private final BiConsumer<NodeId, Runnable> outlast;
     private final Consumer<NodeId> ended;
+    private final Consumer<NodeId> forget;
     private final LiveIncarnations incarnations;
 
     private final Map<NodeId, Incarnation> there = new HashMap<>();
@@ -41,6 +42,8 @@ public final class DepartedNodes implements MembersListener {
      * @param isDeserted checks whether a node's process has exited
      * @param outlast runs a task once the lease of a departed node has ended
      * @param ended called when a node's process has exited
+     * @param forget called once a node can no longer act, unless the same incarnation has rejoined:
+     *     it then holds a new lease, even while its link is down
      * @param incarnations updated with those that are members, or may still act as members
      */
     public DepartedNodes(
@@ -48,11 +51,13 @@ public final class DepartedNodes implements MembersListener {
             BiConsumer<Peer, Consumer<Boolean>> isDeserted,
             BiConsumer<NodeId, Runnable> outlast,
             Consumer<NodeId> ended,
+            Consumer<NodeId> forget,
             LiveIncarnations incarnations) {
         this.gone = gone;
         this.isDeserted = isDeserted;
         this.outlast = outlast;
         this.ended = ended;
+        this.forget = forget;
         this.incarnations = incarnations;
     }
 
@@ -103,6 +108,7 @@ public final class DepartedNodes implements MembersListener {
         Incarnation left = farewell.peer().incarnation();
         if (!left.equals(there.get(farewell.peer().node()))) {
             incarnations.left(left);
+            forget.accept(farewell.peer().node());
         }
         farewell.then().forEach(Runnable::run);
     }

@@ -26,6 +26,7 @@ class DepartedNodesTest {
     private final List<Runnable> untilLeaseIsOver = new ArrayList<>();
     private final List<Consumer<Boolean>> asked = new ArrayList<>();
     private final List<String> seen = new ArrayList<>();
+    private final List<NodeId> forgotten = new ArrayList<>();
     private final LiveIncarnations incarnations = new LiveIncarnations();
     private final DepartedNodes departed =
             new DepartedNodes(
@@ -33,6 +34,7 @@ class DepartedNodesTest {
                     (_, told) -> asked.add(told),
                     (_, task) -> untilLeaseIsOver.add(task),
                     node -> seen.add(node + " has ended"),
+                    forgotten::add,
                     incarnations);
     private final Peer first = peer(1);
 
@@ -114,5 +116,26 @@ class DepartedNodesTest {
         leaseIsOver();
         assertEquals(List.of("over"), seen);
         assertTrue(isThere(first));
+    }
+
+    /** Without its routes, messages would be acknowledged that its subscribers never get. */
+    @Test
+    void aNodeThatHasRejoinedKeepsItsRoutesUntilItLeavesAgain() {
+        leaves();
+        run(() -> departed.joined(first));
+        run(untilLeaseIsOver.getLast());
+        assertEquals(List.of("over"), seen);
+        assertEquals(List.of(), forgotten);
+
+        run(() -> departed.left(first));
+        run(untilLeaseIsOver.getLast());
+        assertEquals(List.of(NODE), forgotten);
+    }
+
+    @Test
+    void aRestartedNodeLosesItsFormerRoutes() {
+        leaves();
+        run(() -> departed.joined(peer(2)));
+        assertEquals(List.of(NODE), forgotten);
     }
 }
