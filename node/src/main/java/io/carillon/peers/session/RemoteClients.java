@@ -264,10 +264,15 @@ final class RemoteClients {
             if (channel.attachment == 0 || departure.settled.contains(key)) {
                 continue;
             }
+            int shard = shards.number(channel.clientId());
             BitSet complete = announced.get(channel.node());
             if (departure.rejoined.test(channel.number())
-                    && (complete == null || !complete.get(shards.number(channel.clientId())))) {
-                waiting.add(channel);
+                    && (complete == null || !complete.get(shard))) {
+                if (shards.isServing(shard)) {
+                    waiting.add(channel);
+                } else { // the node announces its connections to the next leader instead
+                    unconfirmed.remove(key);
+                }
             } else {
                 departure.settled.add(key);
                 unconfirmed.remove(key);

@@ -59,7 +59,7 @@ final class Leftovers {
             QueueTail bytes entries
             ReadAccess histories historyBytes
             ReadAhead bytes messages
-            RemoteClients broken
+            RemoteClients broken departures
             RemoteRetained windows
             RetainedConflicts conflicts
             RetainedLocator waiting
