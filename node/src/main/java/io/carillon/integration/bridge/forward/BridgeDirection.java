@@ -465,6 +465,11 @@ public final class BridgeDirection implements RetryWindow.Output {
     }
 
     @Override
+    public void afterSenderRead(Runnable task) {
+        ends().from().afterRead(task);
+    }
+
+    @Override
     public void foundPoison() {
         pace.forgetEstimate();
     }

@@ -1,6 +1,7 @@
 package io.carillon.integration.bridge.forward;
 
 import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.shard.api.RetainedMarker;
 import java.util.BitSet;
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * only within one QoS, and a retry comes after the messages that were sent behind it.
  */
 final class RetainedOrder {
+    /** Topics that share a hash only cost each other a round trip. */
+    private static final int HASHES = 1 << 16;
+
     /** The last retained message that was sent for each topic, until the receiver has stored it. */
     private final Map<Topic, Publish> inFlight = new HashMap<>();
 
@@ -20,6 +24,14 @@ final class RetainedOrder {
 
     /** Pending messages that a newer one has passed. Outlives connections. */
     private final BitSet outdated = new BitSet();
+
+    /**
+     * The hashes of topics with a stored QoS 1 value, whose PUBACK the sender may not have read.
+     */
+    private BitSet unread = new BitSet();
+
+    /** The same, for the PUBACKs that precede the read receipt in flight. */
+    private BitSet requested = new BitSet();
 
     /**
      * Returns true if the packet could overtake the topic's previous value, or be overtaken by it:
@@ -30,6 +42,33 @@ final class RetainedOrder {
         return previous != null
                 && level(previous) != level(packet)
                 && (level(previous) > level(packet) || level(packet) == 2);
+    }
+
+    /** Whether a lost PUBACK could still bring the previous value back, behind this QoS 2 one. */
+    boolean needsReceipt(Publish packet) {
+        if (!packet.retain() || level(packet) != 2) {
+            return false;
+        }
+        int hash = hash(packet.message().topic());
+        return unread.get(hash) || requested.get(hash);
+    }
+
+    /** Returns true if the caller must ask the sender for a read receipt. */
+    boolean requestReceipt() {
+        if (!requested.isEmpty()) {
+            return false;
+        }
+        requested = unread;
+        unread = new BitSet();
+        return true;
+    }
+
+    void receiptArrived() {
+        requested.clear();
+    }
+
+    private static int hash(Topic topic) {
+        return Math.floorMod(topic.hashCode(), HASHES);
     }
 
     boolean isInFlight(Topic topic) {
@@ -65,6 +104,9 @@ final class RetainedOrder {
         Publish last = topic == null ? null : inFlight.get(topic);
         if (last != null && last.packetId() == packetId) {
             inFlight.remove(topic);
+            if (last.qos() == QoS.AT_LEAST_ONCE) {
+                unread.set(hash(last.message().topic()));
+            }
         }
     }
 
@@ -97,5 +139,7 @@ final class RetainedOrder {
     void connectionEnded() {
         inFlight.clear();
         topics.clear();
+        unread.clear();
+        requested.clear();
     }
 }

@@ -47,6 +47,9 @@ public final class RetryWindow {
 
         void deadLetter(Publish packet, String reason);
 
+        /** Runs the task once the sender has read the acknowledgements so far, and then drains. */
+        void afterSenderRead(Runnable task);
+
         /** The failures so far were those of one message, not of the rate. */
         void foundPoison();
 
@@ -145,7 +148,18 @@ public final class RetryWindow {
     }
 
     private boolean maySend(Publish packet) {
-        return !order.mustWait(packet) && output.isDue();
+        return !order.mustWait(packet) && !awaitsReceipt(packet) && output.isDue();
+    }
+
+    /** A full queue does not wait, because it stops the bridge from reading the receipt. */
+    private boolean awaitsReceipt(Publish packet) {
+        if (!order.needsReceipt(packet) || unsent.isFull()) {
+            return false;
+        }
+        if (order.requestReceipt()) {
+            output.afterSenderRead(order::receiptArrived);
+        }
+        return true;
     }
 
     public boolean isSendingRetained(Topic topic) {

@@ -31,6 +31,7 @@ final class RetryWindowTest {
         private final List<Publish> unsettled = new ArrayList<>();
         private final Queue<Publish> inFlight = new ArrayDeque<>();
         private final Queue<Runnable> timers = new ArrayDeque<>();
+        private final Queue<Runnable> receipts = new ArrayDeque<>();
         private final boolean disconnects;
         private int lastId;
 
@@ -45,6 +46,17 @@ final class RetryWindowTest {
                 unsettled.add(new Publish(message, QoS.AT_LEAST_ONCE, false, false, ++lastId));
                 window.add(unsettled.getLast());
             }
+        }
+
+        void retain(String topic, QoS qos) {
+            Message message = Message.of(Topic.of(topic), new byte[0]);
+            unsettled.add(new Publish(message, qos, true, false, ++lastId));
+            window.add(unsettled.getLast());
+        }
+
+        void readAcknowledgements() {
+            receipts.remove().run();
+            window.drain();
         }
 
         void run(int steps) {
@@ -62,7 +74,9 @@ final class RetryWindowTest {
             if (!rejects.test(id)) {
                 accepted.add(id);
                 unsettled.remove(packet);
+                window.stored(id);
                 window.accepted(id);
+                window.drain();
             } else if (disconnects) {
                 backoffs += window.ended(Failure.UNCLEAR, "closed") < 0 ? 1 : 0;
                 reconnect("closed");
@@ -88,6 +102,11 @@ final class RetryWindowTest {
 
         @Override
         public void foundPoison() {}
+
+        @Override
+        public void afterSenderRead(Runnable task) {
+            receipts.add(task);
+        }
 
         @Override
         public CloseProbe.Wire wire() {
@@ -183,5 +202,20 @@ final class RetryWindowTest {
 
     private static List<Integer> ids(int last, IntPredicate included) {
         return IntStream.rangeClosed(1, last).filter(included).boxed().toList();
+    }
+
+    @Test
+    void aRetainedQos2ValueWaitsUntilTheSenderCannotRepeatItsPredecessor() {
+        Brokers brokers = new Brokers(false, _ -> false);
+        brokers.retain("door", QoS.AT_LEAST_ONCE);
+        brokers.retain("window", QoS.EXACTLY_ONCE);
+        brokers.retain("door", QoS.EXACTLY_ONCE);
+        brokers.run(10);
+        assertEquals(List.of(1, 2), brokers.accepted);
+
+        brokers.readAcknowledgements();
+        brokers.retain("door", QoS.EXACTLY_ONCE);
+        brokers.run(10);
+        assertEquals(List.of(1, 2, 3, 4), brokers.accepted);
     }
 }
