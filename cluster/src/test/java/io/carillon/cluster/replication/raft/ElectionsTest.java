@@ -95,6 +95,27 @@ class ElectionsTest {
     }
 
     @Test
+    void aSplitVoteIsSettledInTheNextTerm() {
+        int splits = 0;
+        for (int kills = 0; kills < 12; kills++) {
+            TestGroup.Node leader = settledLeader();
+            int term = leader.log.replicas().getFirst().term();
+            group.latencyMillis = 350 + 10 * kills; // more than the successor's head start
+            leader.up = false;
+            group.nodes.forEach(node -> node.log.unreachable(leader.id));
+
+            int terms = group.leader().log.replicas().getFirst().term() - term;
+
+            assertTrue(terms <= 2, terms + " terms at " + group.latencyMillis + " ms");
+            splits += terms - 1;
+            group.latencyMillis = 0;
+            leader.restart();
+            group.pass(12_000);
+        }
+        assertTrue(splits > 0, "no vote was split");
+    }
+
+    @Test
     void aSuccessorWithAShorterLogIsNotWaitedFor() {
         TestGroup.Node leader = settledLeader();
         group.silent.add(group.other(leader).number);

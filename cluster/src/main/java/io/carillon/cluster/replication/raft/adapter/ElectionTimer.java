@@ -32,6 +32,7 @@ public final class ElectionTimer {
     private long askedMillis;
     private int rounds;
     private boolean refused;
+    private boolean conceded;
 
     public ElectionTimer(
             InstantSource clock,
@@ -108,6 +109,7 @@ public final class ElectionTimer {
         rounds = now - askedMillis < 10 * timeoutMillis ? Math.min(rounds + 1, ROUNDS_MAX) : 0;
         askedMillis = now;
         refused = false;
+        conceded = false;
         return shortest + random.nextLong(shortest << rounds);
     }
 
@@ -116,11 +118,18 @@ public final class ElectionTimer {
         refused = true;
     }
 
+    /** A better candidate stands in the same term, and gets the next one for itself. */
+    void concede() {
+        conceded = true;
+    }
+
     /**
-     * Returns true while votes may merely be slow to arrive. Starting another term would invalidate
-     * them.
+     * Returns true while votes, or a rival's next request, may merely be slow to arrive. Starting
+     * another term would invalidate them.
      */
     boolean awaitsVotes() {
-        return !refused && clock.millis() - askedMillis < timeoutMillis;
+        return conceded
+                ? clock.millis() - askedMillis < 2 * timeoutMillis
+                : !refused && clock.millis() - askedMillis < timeoutMillis;
     }
 }

@@ -212,17 +212,31 @@ public final class GroupNode {
         }
     }
 
-    private boolean isAheadOf(PreVoteRequest candidate) {
-        int byTerm = Integer.compare(termOf(lastIndex()), candidate.getLastLogTerm());
-        return byTerm == 0 ? lastIndex() > candidate.getLastLogIndex() : byTerm > 0;
+    /** Positive if this replica's log is the more complete one. */
+    private int compareLog(int otherTerm, long otherIndex) {
+        int byTerm = Integer.compare(termOf(lastIndex()), otherTerm);
+        return byTerm == 0 ? Long.compare(lastIndex(), otherIndex) : byTerm;
+    }
+
+    /** Both candidates of a split vote come to the same result, however slow their link is. */
+    private boolean losesTo(VoteRequest rival) {
+        int byLog = compareLog(rival.getLastLogTerm(), rival.getLastLogIndex());
+        return byLog == 0
+                ? ((GroupMember) rival.getSender()).number()
+                        < ((GroupMember) node.getLocalEndpoint()).number()
+                : byLog < 0;
     }
 
     public void handle(RaftMessage message) {
         if (message instanceof VoteRequest request) {
             electionTimer.requested(request);
+            if (request.getTerm() == term() && losesTo(request)) {
+                electionTimer.concede();
+            }
         } else if (message instanceof VoteResponse vote && !vote.isGranted()) {
             electionTimer.refused();
-        } else if (message instanceof PreVoteRequest candidate && isAheadOf(candidate)) {
+        } else if (message instanceof PreVoteRequest candidate
+                && compareLog(candidate.getLastLogTerm(), candidate.getLastLogIndex()) > 0) {
             electionTimer.stopYielding();
         }
         executor.inline(() -> node.handle(message));
@@ -241,6 +255,9 @@ public final class GroupNode {
      * applies.
      */
     public void handlePreVote(PreVoteResponse vote) {
+        if (electionTimer.isRunning()) {
+            return; // a late one, which would depose the candidate that this replica has voted for
+        }
         CandidateState votes = state().preCandidateState();
         if (votes == null
                 || !vote.isGranted()
