@@ -4,13 +4,14 @@ import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.shard.api.ClientChannel;
+import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -38,6 +39,9 @@ public final class ConnectAdmission<C extends ConnectAdmission.Connect> {
     /** The smallest window: fewer CONNECTs would not share commits, so each would cost more. */
     private static final int WINDOW_MIN = 8;
 
+    /** The longest that an accepted CONNECT keeps its place, however long the backlog is. */
+    private static final long SETTLING_MILLIS_MAX = 4_000;
+
     /** A CONNECT that waits for its shard. */
     public interface Connect {
         ClientChannel channel();
@@ -52,12 +56,20 @@ public final class ConnectAdmission<C extends ConnectAdmission.Connect> {
 
     private final Loop loop;
 
-    private final BooleanSupplier lagging;
+    private final MessageLag lag;
     private final int windowMax;
     private final long waitMillisMax;
     private final Consumer<C> admit;
     private final LinkedHashMap<C, Loop.Timer> queued = new LinkedHashMap<>();
     private final Set<C> inFlight = new HashSet<>();
+
+    /**
+     * The tick of each accepted CONNECT that keeps its place until its first message is probably
+     * stored. A fleet's statuses all go to one shard, which the others could otherwise outrun.
+     */
+    private final Queue<Long> settling = new ArrayDeque<>(0);
+
+    private long ticks;
     private volatile boolean backlogged;
     private volatile boolean overflowing;
     private boolean watching;
@@ -75,10 +87,10 @@ public final class ConnectAdmission<C extends ConnectAdmission.Connect> {
     private boolean stalled;
 
     public ConnectAdmission(
-            Loop loop, BooleanSupplier lagging, int window, long waitMillisMax, Consumer<C> admit) {
+            Loop loop, MessageLag lag, int window, long waitMillisMax, Consumer<C> admit) {
         this.loop = loop;
 
-        this.lagging = lagging;
+        this.lag = lag;
         this.window = window;
         this.windowMax = window;
         this.waitMillisMax = waitMillisMax;
@@ -87,10 +99,10 @@ public final class ConnectAdmission<C extends ConnectAdmission.Connect> {
 
     /** The admission for one of that many shards. */
     public static <C extends Connect> ConnectAdmission<C> forOneOf(
-            int shards, Loop loop, BooleanSupplier lagging, long connectMillis, Consumer<C> admit) {
+            int shards, Loop loop, MessageLag lag, long connectMillis, Consumer<C> admit) {
         int window = Math.max(WINDOW_MIN, IN_FLIGHT_MAX / shards);
         // A rejected client queues again, so it waits as long as it can still get its CONNACK.
-        return new ConnectAdmission<>(loop, lagging, window, connectMillis * 9 / 10, admit);
+        return new ConnectAdmission<>(loop, lag, window, connectMillis * 9 / 10, admit);
     }
 
     @AnyThread
@@ -104,7 +116,7 @@ public final class ConnectAdmission<C extends ConnectAdmission.Connect> {
     }
 
     public void offer(C connection) {
-        if (queued.isEmpty() && inFlight.size() < window) {
+        if (queued.isEmpty() && hasRoom()) {
             start(connection);
             return;
         }
@@ -133,6 +145,10 @@ public final class ConnectAdmission<C extends ConnectAdmission.Connect> {
         return overflowing;
     }
 
+    private boolean hasRoom() {
+        return inFlight.size() + settling.size() < (settling.isEmpty() ? window : windowMax / 2);
+    }
+
     private void publishState() {
         backlogged = queued.size() >= window;
         overflowing = queued.size() >= queuedMax;
@@ -151,13 +167,19 @@ public final class ConnectAdmission<C extends ConnectAdmission.Connect> {
     private void answered(C connection) {
         stalled &= !connection.isAttached();
         silentTicks = 0;
-        if (inFlight.remove(connection) && !queued.isEmpty()) {
+        if (!inFlight.remove(connection)) {
+            return;
+        }
+        if (connection.isAttached() && lag.backlogMillis() > 0) {
+            settling.add(ticks);
+            watch();
+        } else if (!queued.isEmpty()) {
             loop.execute(this::fillWindow);
         }
     }
 
     private void fillWindow() {
-        while (inFlight.size() < window && !queued.isEmpty()) {
+        while (hasRoom() && !queued.isEmpty()) {
             Map.Entry<C, Loop.Timer> next = queued.pollFirstEntry();
             next.getValue().cancel();
             start(next.getKey());
@@ -175,10 +197,13 @@ public final class ConnectAdmission<C extends ConnectAdmission.Connect> {
     }
 
     private void tick(Set<C> earlier) {
+        long settled = ++ticks - Math.min(lag.backlogMillis(), SETTLING_MILLIS_MAX) / TICK_MILLIS;
+        while (!settling.isEmpty() && settling.element() <= settled) {
+            settling.remove();
+        }
         if (Collections.disjoint(inFlight, earlier)) {
             window = Math.min(windowMax, window + 1);
-        } else if (++silentTicks
-                < (lagging.getAsBoolean() ? SILENT_TICKS_LAGGING_MAX : SILENT_TICKS_MAX)) {
+        } else if (++silentTicks < (lag.lagging() ? SILENT_TICKS_LAGGING_MAX : SILENT_TICKS_MAX)) {
             window = stalled ? window : Math.max(WINDOW_MIN, window / 2);
         } else {
             silentTicks = 0;
@@ -194,7 +219,7 @@ public final class ConnectAdmission<C extends ConnectAdmission.Connect> {
         if (queued.isEmpty()) { // without a backlog, the rate shows only the demand
             beginPeriod(Integer.MAX_VALUE);
         }
-        if (!queued.isEmpty() || window < windowMax) {
+        if (!queued.isEmpty() || window < windowMax || !settling.isEmpty()) {
             watch();
         }
     }

@@ -114,7 +114,7 @@ record Traffic(
                             known,
                             shards,
                             loop,
-                            dispatcher::lagging,
+                            dispatcher,
                             settings.connectMillis(),
                             LiveIncarnations.firstConnection(settings.source()),
                             id);

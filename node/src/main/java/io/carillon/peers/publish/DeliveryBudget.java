@@ -1,6 +1,8 @@
 package io.carillon.peers.publish;
 
 import io.carillon.peers.publish.DeliveryStream.State;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
@@ -14,6 +16,9 @@ final class DeliveryBudget {
     /** A backlog that is always allowed, so that throughput can grow from zero. */
     private static final int BACKLOG_MIN = 1_024;
 
+    /** How often the cluster loop calls {@link #tick}. */
+    private static final long TICK_MILLIS = 200;
+
     private final long congestedBytes;
     private final long reserveBytes;
     private final AtomicLongArray bytes = new AtomicLongArray(State.values().length);
@@ -23,6 +28,8 @@ final class DeliveryBudget {
 
     private final LongAdder completed = new LongAdder();
     private volatile long completedPerTick;
+    private final List<StreamProgress> streams = new CopyOnWriteArrayList<>();
+    private volatile long backlogTicks;
 
     DeliveryBudget(long congestedBytes, long bytesMax) {
         this.congestedBytes = congestedBytes;
@@ -37,6 +44,13 @@ final class DeliveryBudget {
         }
     }
 
+    /** Adds a stream, which must report its progress. */
+    StreamProgress follow() {
+        StreamProgress stream = new StreamProgress();
+        streams.add(stream);
+        return stream;
+    }
+
     void completed() {
         completed.increment();
     }
@@ -44,6 +58,15 @@ final class DeliveryBudget {
     /** Updates the moving average of the throughput. On the cluster loop. */
     void tick() {
         completedPerTick = (3 * completedPerTick + completed.sumThenReset()) / 4;
+        long longest = 0;
+        for (StreamProgress stream : streams) {
+            longest = Math.max(longest, stream.sample());
+        }
+        backlogTicks = longest;
+    }
+
+    long backlogMillis() {
+        return backlogTicks * TICK_MILLIS;
     }
 
     /**

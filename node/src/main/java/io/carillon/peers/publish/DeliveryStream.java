@@ -30,6 +30,7 @@ final class DeliveryStream {
 
     private final int shard;
     private final DeliveryBudget budget;
+    private final StreamProgress progress;
 
     private volatile State state;
     private long leaderlessMillis;
@@ -52,6 +53,7 @@ final class DeliveryStream {
      */
     DeliveryStream(int shard, @Nullable NodeId leader, DeliveryBudget budget) {
         this.budget = budget;
+        this.progress = budget.follow();
         this.state = leader == null ? State.FAILING_OVER : State.AVAILABLE;
         this.shard = shard;
         this.leader = leader;
@@ -188,6 +190,7 @@ final class DeliveryStream {
             newest.next = delivery;
         }
         newest = delivery;
+        progress.update(first(), lastNumber);
     }
 
     boolean contains(PendingDelivery delivery) {
@@ -215,6 +218,7 @@ final class DeliveryStream {
         delivery.next = null;
         count(-1, delivery);
         budget.completed();
+        progress.update(first(), lastNumber);
         return true;
     }
 

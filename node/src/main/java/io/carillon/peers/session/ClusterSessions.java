@@ -9,6 +9,7 @@ import io.carillon.peers.SessionMessage;
 import io.carillon.peers.ShardLeaders;
 import io.carillon.session.SessionCommand;
 import io.carillon.shard.ConnectAdmission;
+import io.carillon.shard.MessageLag;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.ConsumerLag;
@@ -17,7 +18,6 @@ import io.carillon.shard.api.SessionOwner;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
@@ -51,7 +51,6 @@ public final class ClusterSessions implements SessionOwner {
      * Creates the sessions of one lane.
      *
      * @param loop the lane's
-     * @param lagging whether this node's messages queue up on their way to the shards
      * @param connectMillis how long a connection may wait for its shard to have a leader
      * @param firstNumber this incarnation's first connection number, far from that of any other
      */
@@ -60,7 +59,7 @@ public final class ClusterSessions implements SessionOwner {
             ShardLeaders leaders,
             Shards shards,
             Loop loop,
-            BooleanSupplier lagging,
+            MessageLag lag,
             long connectMillis,
             long firstNumber,
             LaneId lane) {
@@ -70,7 +69,7 @@ public final class ClusterSessions implements SessionOwner {
 
         this.localClients =
                 new LocalClients(
-                        peers, leaders, shards, loop, lagging, connectMillis, firstNumber, lane);
+                        peers, leaders, shards, loop, lag, connectMillis, firstNumber, lane);
         this.remoteClients = new RemoteClients(peers, shards, loop, localClients::newNumber);
         this.reattachRounds = new ReattachRounds(peers, leaders, loop, localClients);
 

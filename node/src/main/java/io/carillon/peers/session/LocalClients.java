@@ -20,13 +20,13 @@ import io.carillon.session.SessionCommand.Flow;
 import io.carillon.session.SessionCommand.Packets;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.ConnectAdmission;
+import io.carillon.shard.MessageLag;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.Attached;
 import io.carillon.shard.api.Liveness;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +54,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
             ShardLeaders leaders,
             Shards shards,
             Loop loop,
-            BooleanSupplier lagging,
+            MessageLag lag,
             long connectMillis,
             long firstNumber,
             LaneId lane) {
@@ -70,7 +70,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
 
             admissions.add(
                     ConnectAdmission.forOneOf(
-                            leaders.count(), loop, lagging, connectMillis, this::admit));
+                            leaders.count(), loop, lag, connectMillis, this::admit));
         }
     }
 
