@@ -146,7 +146,8 @@ public final class ConnectAdmission<C extends ConnectAdmission.Connect> {
     }
 
     private boolean hasRoom() {
-        return inFlight.size() + settling.size() < (settling.isEmpty() ? window : windowMax / 2);
+        return inFlight.size() < window
+                && (settling.isEmpty() || inFlight.size() + settling.size() < windowMax / 2);
     }
 
     private void publishState() {
@@ -197,13 +198,15 @@ public final class ConnectAdmission<C extends ConnectAdmission.Connect> {
     }
 
     private void tick(Set<C> earlier) {
-        long settled = ++ticks - Math.min(lag.backlogMillis(), SETTLING_MILLIS_MAX) / TICK_MILLIS;
+        long backlogMillis = lag.backlogMillis();
+        boolean overloaded = backlogMillis > 0 || lag.lagging();
+        long settled = ++ticks - Math.min(backlogMillis, SETTLING_MILLIS_MAX) / TICK_MILLIS;
         while (!settling.isEmpty() && settling.element() <= settled) {
             settling.remove();
         }
         if (Collections.disjoint(inFlight, earlier)) {
             window = Math.min(windowMax, window + 1);
-        } else if (++silentTicks < (lag.lagging() ? SILENT_TICKS_LAGGING_MAX : SILENT_TICKS_MAX)) {
+        } else if (++silentTicks < (overloaded ? SILENT_TICKS_LAGGING_MAX : SILENT_TICKS_MAX)) {
             window = stalled ? window : Math.max(WINDOW_MIN, window / 2);
         } else {
             silentTicks = 0;

@@ -190,7 +190,7 @@ final class DeliveryStream {
             newest.next = delivery;
         }
         newest = delivery;
-        progress.update(first(), lastNumber);
+        progress.update(1, first());
     }
 
     boolean contains(PendingDelivery delivery) {
@@ -218,7 +218,7 @@ final class DeliveryStream {
         delivery.next = null;
         count(-1, delivery);
         budget.completed();
-        progress.update(first(), lastNumber);
+        progress.update(-1, first());
         return true;
     }
 

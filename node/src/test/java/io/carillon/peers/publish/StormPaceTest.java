@@ -69,11 +69,59 @@ final class StormPaceTest {
     }
 
     @Test
-    void aStalledReceiverDelaysNoConnect() {
+    void connectsThatWaitForTheirWillsAreNotTakenForStalled() {
+        steadyTraffic(600, 4);
+        ConnectAdmission<Device> shard =
+                ConnectAdmission.forOneOf(SHARDS, loop, lag, 60_000, _ -> connected++);
+
+        IntStream.range(0, 1_000).forEach(_ -> shard.offer(new Device()));
+        steadyTraffic(0, 4);
+
+        assertEquals(16, connected);
+    }
+
+    @Test
+    void aReceiverThatStallsSoonDelaysNoConnect() {
+        steadyTraffic(100, 100);
+
         long millis = storm(0);
 
         assertEquals(FLEET, connected);
-        assertTrue(millis <= 2_000, millis + " ms");
+        assertTrue(millis <= 2_500, millis + " ms");
+    }
+
+    @Test
+    void aHundredSlowUploadsAreNoOverload() {
+        steadyTraffic(100, 1);
+
+        assertEquals(0, budget.backlogMillis());
+    }
+
+    @Test
+    void acknowledgedMessagesBehindAHeldOneAreNoBacklog() {
+        steadyTraffic(1, 10);
+        statuses.remove();
+
+        for (int i = 0; i < 100; i++) {
+            IntStream.range(0, 10).forEach(_ -> publish());
+            step(10);
+            assertEquals(0, budget.backlogMillis());
+        }
+    }
+
+    private void steadyTraffic(int backlog, int perStep) {
+        IntStream.range(0, backlog).forEach(_ -> publish());
+        for (int i = 0; i < 100; i++) {
+            IntStream.range(0, perStep).forEach(_ -> publish());
+            step(perStep);
+        }
+    }
+
+    private void publish() {
+        PendingDelivery status =
+                new PendingDelivery(STATUS, backend, new ShardMessage.Purpose.Matching(), _ -> {});
+        backend.add(status);
+        statuses.add(status);
     }
 
     /** Returns the time until all devices are connected. */
@@ -86,10 +134,11 @@ final class StormPaceTest {
                                                 SHARDS, loop, lag, 3_600_000, admitted::add))
                         .toList();
         IntStream.range(0, FLEET).forEach(i -> shards.get(i % SHARDS).offer(new Device()));
+        long start = clock.millis();
         while (connected < FLEET && clock.millis() < 300_000) {
             step(storedPerSecond * STEP_MILLIS / 1_000);
         }
-        return clock.millis();
+        return clock.millis() - start;
     }
 
     private void step(int stored) {
@@ -113,11 +162,7 @@ final class StormPaceTest {
         void accept() {
             connected++;
             answered.run();
-            PendingDelivery status =
-                    new PendingDelivery(
-                            STATUS, backend, new ShardMessage.Purpose.Matching(), _ -> {});
-            backend.add(status);
-            statuses.add(status);
+            publish();
         }
 
         @Override

@@ -23,7 +23,7 @@ final class Leftovers {
             Backlogs stages
             Blocks changed open
             Broadcasts blocks heapBytes pending pendingByPublisher pinnedBytes
-            ConnectAdmission inFlight queued
+            ConnectAdmission inFlight queued settling
             CutBack cuts
             DeferredPublications waiting waitingBytes
             DeferredSessions reattaches
